@@ -89,7 +89,7 @@ func chatPage() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = views.Form(Say, "/").Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = views.Form(Say, chatPath).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -8,10 +8,10 @@ import (
 
 func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
 	s := openSite(t)
-	ada := s.user("ada").Get("/")
-	ben := s.user("ben").Get("/")
+	ada := s.user("ada").Get(chatPath)
+	ben := s.user("ben").Get(chatPath)
 
-	want(t, "the status of a stranger's post", s.post(s.Visitor(), "/", `{"text": "Hello"}`), http.StatusForbidden)
+	want(t, "the status of a stranger's post", s.post(s.Visitor(), chatPath, `{"text": "Hello"}`), http.StatusForbidden)
 	forged := ada.Submit("main form", url.Values{"text": {"I am Ben"}, "author": {"ben"}})
 	want(t, "the status of a post that names its author", forged.Status, http.StatusUnprocessableEntity)
 
@@ -23,7 +23,7 @@ func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
 func TestRefusedPostIsShownAtTheAddressOfThePage(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
-	page := ada.Load("/")
+	page := ada.Load(chatPath)
 	page.Form("main form").Fill("text", " ").Submit()
 	want(t, "status of its address", s.get(ada, page.URL()).StatusCode, http.StatusOK)
 }

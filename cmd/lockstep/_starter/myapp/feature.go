@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -19,6 +20,9 @@ type feature struct {
 	rules  []actors.Rule    // what has no rule is denied, and the log names the line to add
 	jobs   func(*app) []actors.JobExecutor
 	routes func(*app, chi.Router) // for signed-in users
+
+	middleware func(*app) func(http.Handler) http.Handler // for the pages of all features, and the connections of open pages
+	sidebar    templ.Component                            // stands above the menu
 }
 
 // readers is the rule of a query for a right that depends only on the user.

@@ -12,6 +12,9 @@ type menuItem struct {
 	path  string
 	icon  string                      // a name in internal/ui/icon.templ
 	may   func(context.Context) error // an error hides the item, but only rules protect its pages; nil shows it to all users
+
+	pathFor func(context.Context) string // replaces path if that depends on the request; "" hides the item
+	isExact bool                         // the pages below the path belong to other items
 }
 
 // navigation is what the sidebar needs to know of a request.
@@ -38,6 +41,9 @@ func navigationOf(ctx context.Context) navigation {
 func (n navigation) items(ctx context.Context) []menuItem {
 	var items []menuItem
 	for _, f := range n.features {
+		if f.menu.pathFor != nil {
+			f.menu.path = f.menu.pathFor(ctx)
+		}
 		if f.menu.path != "" && (f.menu.may == nil || f.menu.may(ctx) == nil) {
 			items = append(items, f.menu)
 		}
@@ -47,5 +53,5 @@ func (n navigation) items(ctx context.Context) []menuItem {
 
 // isAt reports whether the request is for the page of an item, or for one below it.
 func (n navigation) isAt(item menuItem) bool {
-	return n.path == item.path || strings.HasPrefix(n.path, item.path+"/")
+	return n.path == item.path || !item.isExact && strings.HasPrefix(n.path, item.path+"/")
 }

@@ -1,0 +1,130 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
+)
+
+// TeamViewer is the parameter of TeamsOfUser.
+type TeamViewer struct {
+	UserID string `json:"user_id"`
+	Email  string `json:"email"`
+	NoRow  string `json:"id"` // always ""
+}
+
+func teamViewerOf(ctx context.Context) TeamViewer {
+	return TeamViewer{UserID: userOf(ctx).ID, Email: userOf(ctx).Email}
+}
+
+// TeamOverview is the result of TeamsOfUser.
+type TeamOverview struct {
+	Joined  []Team
+	Invited []ReceivedInvitation
+}
+
+// TeamName is the input of AddTeam and RenameTeam.
+type TeamName struct {
+	Name string `json:"name"`
+}
+
+func (in TeamName) Validate(p *actors.Problems) {
+	p.Check("name", isText(in.Name, 100), "length", "Enter 1 to 100 characters.")
+}
+
+var (
+	// The keys of teams and users match no row, so that a stranger's new team or account does not read the lists of all users again.
+	// A name from renameTeam appears at once, and one from another program within a minute.
+	TeamsOfUser = livequery.New("teams_of_user", listTeams, "memberships", "invitations", "teams", "users").
+			Key("memberships", "user_id").Key("invitations", "email").Key("teams", "id").Key("users", "id")
+
+	AddTeam = views.DefineForm[TeamName]("add_team")
+)
+
+// teamFeature has the list of a user's teams, and the switcher. The features of a team need its middleware.
+func teamFeature() feature {
+	return feature{
+		menu:  menuItem{label: "Teams", path: "/teams", icon: "building", isExact: true},
+		types: []actors.AnyType{TeamsOfUser, ShownTeam},
+		rules: []actors.Rule{
+			TeamsOfUser.Readers(func(ctx context.Context, viewer TeamViewer) error {
+				return actors.AllowIf(isSignedIn(ctx) && viewer == teamViewerOf(ctx))
+			}),
+			ShownTeam.Readers(isMember),
+			web.Senders(AddTeam, anyUser),
+			web.Senders(AcceptInvitation, anyUser),
+			web.Senders(DeclineInvitation, anyUser),
+		},
+		routes:     (*app).teamRoutes,
+		middleware: func(a *app) func(http.Handler) http.Handler { return a.provideTeams },
+		sidebar:    teamSwitcher(),
+	}
+}
+
+func (a *app) teamRoutes(r chi.Router) {
+	toTeam := web.Result(func(_ *http.Request, team TeamID) string { return team.path("") })
+	r.Get("/", a.leadToTeam)
+	r.Get("/teams", a.live.Page(web.Show(teamsPage)))
+	r.Post("/teams", web.Write(a.live, AddTeam, insertTeam, web.Answer{
+		NextFrom: toTeam,
+		Flash:    "The team is created.",
+		Again:    web.Show(teamsPage),
+	}))
+	r.Post("/teams/{team}/invitation/accept", web.Write(a.live, AcceptInvitation, acceptInvitation, web.Answer{
+		NextFrom: toTeam,
+		Flash:    "You have joined the team.",
+	}))
+	r.Post("/teams/{team}/invitation/decline", web.WriteCommand(a.live, DeclineInvitation, declineInvitation, web.Answer{
+		Stay:  true,
+		Flash: "The invitation is declined.",
+	}))
+	r.With(a.enterTeam).Get("/teams/{team}", openTeam)
+}
+
+// leadToTeam is the start page. It shows the list of teams only if the user has something to choose.
+func (a *app) leadToTeam(w http.ResponseWriter, r *http.Request) {
+	mine, err := listTeams(r.Context(), a.db, teamViewerOf(r.Context()))
+	switch {
+	case err != nil:
+		a.refuseTeam(w, r, err)
+	case len(mine.Joined) == 1 && len(mine.Invited) == 0:
+		http.Redirect(w, r, mine.Joined[0].ID.path(""), http.StatusSeeOther)
+	default:
+		a.live.Page(web.Show(teamsPage)).ServeHTTP(w, r)
+	}
+}
+
+func listTeams(ctx context.Context, db table.Querier, viewer TeamViewer) (TeamOverview, error) {
+	const list = `
+		SELECT t.id, t.name, m.role FROM memberships m JOIN teams t ON t.id = m.team_id
+		WHERE m.user_id = $1 ORDER BY lower(t.name), t.id`
+	joined, err := table.ReadAll[Team](ctx, db, list, viewer.UserID)
+	if err != nil {
+		return TeamOverview{}, err
+	}
+	invited, err := listReceivedInvitations(ctx, db, viewer.Email)
+	return TeamOverview{Joined: joined, Invited: invited}, err
+}
+
+func insertTeam(r *http.Request, tx *sql.Tx, in TeamName) (TeamID, error) {
+	const insert = `INSERT INTO teams (id, created, name) VALUES ($1, $2, $3)`
+	ctx := r.Context()
+	team := TeamID(strings.ToLower(rand.Text()[:12]))
+	if _, err := tx.ExecContext(ctx, insert, team, time.Now().UnixMicro(), value.Line(in.Name)); err != nil {
+		return "", err
+	}
+	return team, insertMembership(ctx, tx, team, teamRoleOwner)
+}

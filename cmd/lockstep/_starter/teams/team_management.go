@@ -1,0 +1,93 @@
+package main
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"net/http"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/views"
+
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
+)
+
+// TeamDeletion is the input of DeleteTeam.
+type TeamDeletion struct {
+	Confirmation string `json:"confirmation"` // the name of the team
+}
+
+var (
+	RenameTeam = views.DefineForm[TeamName]("rename_team")
+	DeleteTeam = views.DefineForm[TeamDeletion]("delete_team")
+
+	DestroyTeamActors = actors.Job[TeamID]("destroy_team_actors")
+)
+
+func renameTeam(r *http.Request, tx *sql.Tx, in TeamName) error {
+	ctx := r.Context()
+	team, err := lockTeamAsOwner(r, tx)
+	if err != nil {
+		return err
+	}
+	if _, err := tx.ExecContext(ctx, `UPDATE teams SET name = $2 WHERE id = $1`, team.ID, value.Line(in.Name)); err != nil {
+		return err
+	}
+	// TeamsOfUser follows only a user's own rows, so these statements count as changes of them.
+	if _, err := tx.ExecContext(ctx, `UPDATE memberships SET created = created WHERE team_id = $1`, team.ID); err != nil {
+		return err
+	}
+	_, err = tx.ExecContext(ctx, `UPDATE invitations SET expires = expires WHERE team_id = $1`, team.ID)
+	return err
+}
+
+// deleteTeam leaves the team's rows to the database, so each column team_id needs REFERENCES teams ON DELETE CASCADE.
+func (a *app) deleteTeam(r *http.Request, tx *sql.Tx, in TeamDeletion) error {
+	ctx := r.Context()
+	team, err := lockTeamAsOwner(r, tx)
+	if err != nil {
+		return err
+	}
+	if value.Line(in.Confirmation) != value.Line(team.Name) {
+		return actors.RejectField("confirmation", "other_name", "Enter “"+team.Name+"” to delete this team.")
+	}
+	members, err := table.ReadAll[Membership](ctx, tx, `SELECT user_id FROM memberships WHERE team_id = $1`, team.ID)
+	if err != nil {
+		return err
+	}
+	for _, m := range members {
+		if err := EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: m.UserID}); err != nil {
+			return err
+		}
+	}
+	if _, err := tx.ExecContext(ctx, `DELETE FROM teams WHERE id = $1`, team.ID); err != nil {
+		return err
+	}
+	return DestroyTeamActors.Enqueue(ctx, a.rt, team.ID)
+}
+
+type teamActorType struct {
+	actors.AnyType
+}
+
+// teamActor marks an actor type in the types of a feature: the id of each actor is a TeamID, and the actor is destroyed with that team.
+func teamActor(t actors.AnyType) actors.AnyType { //nolint:unused // for generated code
+	return teamActorType{t}
+}
+
+func (a *app) destroyTeamActors(ctx context.Context, job actors.JobCall[TeamID]) error {
+	operator := withUser(ctx, User{Admin: true}) // for adminRules
+	for _, f := range a.features {
+		for _, t := range f.types {
+			if _, ok := t.(teamActorType); !ok {
+				continue
+			}
+			actor := actors.Address{Type: t.Definition().Name, ID: string(job.In)}
+			if _, err := a.rt.Admin().Destroy(operator, actor); err != nil {
+				return fmt.Errorf("destroy the team's %s: %w", actor.Type, err)
+			}
+		}
+	}
+	return nil
+}

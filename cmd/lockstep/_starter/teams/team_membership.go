@@ -1,0 +1,220 @@
+package main
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+
+	"example.com/myapp/internal/table"
+)
+
+// membershipsPath leaves "/members" free for a resource of yours.
+const membershipsPath = "/memberships"
+
+var errNoMembership = web.Fail(http.StatusNotFound, "no_member", "This user is not a member of the team.")
+
+// Membership is a user in a team.
+type Membership struct {
+	UserID string `db:"user_id"`
+	Name   string `db:"name"`
+	Email  string `db:"email"`
+	Role   string `db:"role"`
+}
+
+// MembershipOverview is the result of Memberships.
+type MembershipOverview struct {
+	Team     TeamID
+	TeamName string
+	Members  []Membership
+	Invited  []Invitation
+}
+
+func (o MembershipOverview) hasOwner(userID string) bool {
+	return slices.ContainsFunc(o.Members, func(m Membership) bool { return m.UserID == userID && m.Role == teamRoleOwner })
+}
+
+// MembershipKey is the input of RemoveMembership.
+type MembershipKey struct {
+	UserID string `json:"user_id"`
+}
+
+// MembershipRole is the input of ChangeMembership.
+type MembershipRole struct {
+	UserID string `json:"user_id"`
+	Role   string `json:"role"`
+}
+
+func (in MembershipRole) Validate(p *actors.Problems) {
+	p.Check("role", slices.Contains(teamRoles, in.Role), "unknown", "Choose "+strings.Join(teamRoles, " or ")+".")
+}
+
+var (
+	// The key of users matches no row, so that a registration does not read the lists of all teams again. If you let users change their
+	// name, the new one appears within a minute.
+	Memberships = forMembers(livequery.New("memberships", listMemberships, "memberships", "invitations", "teams", "users").
+			Key("invitations", "team_id").Key("teams", "id").Key("users", "id"))
+
+	ChangeMembership = views.DefineForm[MembershipRole]("change_membership")
+	RemoveMembership = views.DefineForm[MembershipKey]("remove_membership")
+	LeaveTeam        = views.DefineForm[actors.None]("leave_team")
+)
+
+// membershipFeature is the page Members, on which owners manage their team.
+func membershipFeature() feature {
+	return feature{
+		menu:  teamMenu("Members", membershipsPath, "people", isMember),
+		types: []actors.AnyType{Memberships},
+		rules: []actors.Rule{
+			Memberships.Readers(isMember),
+			teamSenders(LeaveTeam, isMember),
+			teamSenders(AddInvitation, isTeamOwner),
+			teamSenders(WithdrawInvitation, isTeamOwner),
+			teamSenders(ChangeMembership, isTeamOwner),
+			teamSenders(RemoveMembership, isTeamOwner),
+			teamSenders(RenameTeam, isTeamOwner),
+			teamSenders(DeleteTeam, isTeamOwner),
+		},
+		jobs: func(a *app) []actors.JobExecutor {
+			return []actors.JobExecutor{
+				SendInvitation.By(a.sendInvitation),
+				DeleteExpiredInvitations.By(a.deleteExpiredInvitations),
+				DestroyTeamActors.By(a.destroyTeamActors),
+			}
+		},
+		routes: (*app).membershipRoutes,
+	}
+}
+
+func (a *app) membershipRoutes(r chi.Router) {
+	const path = "/teams/{team}" + membershipsPath
+	stay := func(flash string) web.Answer { return web.Answer{Stay: true, Flash: flash, Again: showMemberships} }
+	exit := func(flash string) web.Answer { return web.Answer{Next: "/teams", Flash: flash, Again: showMemberships} }
+
+	r = r.With(a.enterTeam)
+	r.Get(path, a.live.Page(showMemberships))
+	r.Get(path+"/{form}", a.live.Page(showMemberships)) // without JavaScript, a refused form is shown at its own address
+	r.Post(path, web.WriteCommand(a.live, AddInvitation, a.addInvitation, stay("The invitation is sent.")))
+	r.Post(path+"/withdraw", web.WriteCommand(a.live, WithdrawInvitation, withdrawInvitation, stay("The invitation is withdrawn.")))
+	r.Post(path+"/role", web.WriteCommand(a.live, ChangeMembership, a.changeMembership, stay("The role is changed.")))
+	r.Post(path+"/remove", web.WriteCommand(a.live, RemoveMembership, a.removeMembership, stay("The member is removed.")))
+	r.Post(path+"/rename", web.WriteCommand(a.live, RenameTeam, renameTeam, stay("The team is renamed.")))
+	r.Post(path+"/leave", web.WriteCommand(a.live, LeaveTeam, a.leaveTeam, exit("You have left the team.")))
+	r.Post(path+"/delete", web.WriteCommand(a.live, DeleteTeam, a.deleteTeam, exit("The team is deleted.")))
+}
+
+func showMemberships(r *http.Request) (templ.Component, error) {
+	return membershipsPage(teamOf(r)), nil
+}
+
+func listMemberships(ctx context.Context, tx *sql.Tx, team TeamID) (MembershipOverview, error) {
+	name, err := readTeamName(ctx, tx, team)
+	if err != nil {
+		return MembershipOverview{}, err
+	}
+	const listJoined = `
+		SELECT m.user_id, u.name, u.email, m.role FROM memberships m JOIN users u ON u.id = m.user_id
+		WHERE m.team_id = $1 ORDER BY lower(u.name), u.email`
+	members, err := table.ReadAll[Membership](ctx, tx, listJoined, team)
+	if err != nil {
+		return MembershipOverview{}, err
+	}
+	const listInvited = `SELECT email FROM invitations WHERE team_id = $1 AND expires > $2 ORDER BY email`
+	invited, err := table.ReadAll[Invitation](ctx, tx, listInvited, team, time.Now().Unix())
+	return MembershipOverview{Team: team, TeamName: name, Members: members, Invited: invited}, err
+}
+
+// insertMembership adds the signed-in user to a team. A user who is a member already keeps their role.
+func insertMembership(ctx context.Context, tx *sql.Tx, team TeamID, role string) error {
+	const insert = `INSERT INTO memberships (team_id, user_id, created, role) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING`
+	_, err := tx.ExecContext(ctx, insert, team, userOf(ctx).ID, time.Now().UnixMicro(), role)
+	return err
+}
+
+func (a *app) changeMembership(r *http.Request, tx *sql.Tx, in MembershipRole) error {
+	ctx := r.Context()
+	team, err := lockTeamAsOwner(r, tx)
+	if err != nil {
+		return err
+	}
+	if err := requireMembership(ctx, tx, team.ID, in.UserID); err != nil {
+		return err
+	}
+	const update = `UPDATE memberships SET role = $3 WHERE team_id = $1 AND user_id = $2`
+	if _, err := tx.ExecContext(ctx, update, team.ID, in.UserID, in.Role); err != nil {
+		return err
+	}
+	if in.Role == teamRoleOwner {
+		return nil
+	}
+	return a.revokeTeamRights(ctx, tx, team.ID, in.UserID)
+}
+
+func (a *app) removeMembership(r *http.Request, tx *sql.Tx, in MembershipKey) error {
+	team, err := lockTeamAsOwner(r, tx)
+	if err != nil {
+		return err
+	}
+	return a.deleteMembership(r.Context(), tx, team.ID, in.UserID)
+}
+
+func (a *app) leaveTeam(r *http.Request, tx *sql.Tx, _ actors.None) error {
+	ctx := r.Context()
+	if err := lockTeam(ctx, tx, teamOf(r)); err != nil {
+		return err
+	}
+	return a.deleteMembership(ctx, tx, teamOf(r), userOf(ctx).ID)
+}
+
+// deleteMembership removes a user from a team, which the caller has locked.
+func (a *app) deleteMembership(ctx context.Context, tx *sql.Tx, team TeamID, userID string) error {
+	if err := requireMembership(ctx, tx, team, userID); err != nil {
+		return err
+	}
+	if _, err := tx.ExecContext(ctx, `DELETE FROM memberships WHERE team_id = $1 AND user_id = $2`, team, userID); err != nil {
+		return err
+	}
+	return a.revokeTeamRights(ctx, tx, team, userID)
+}
+
+// requireMembership returns errNoMembership unless the user is a member.
+func requireMembership(ctx context.Context, tx *sql.Tx, team TeamID, userID string) error {
+	if !isText(userID, 100) {
+		return errNoMembership
+	}
+	var role string
+	err := tx.QueryRowContext(ctx, `SELECT role FROM memberships WHERE team_id = $1 AND user_id = $2`, team, userID).Scan(&role)
+	if errors.Is(err, sql.ErrNoRows) {
+		return errNoMembership
+	}
+	return err
+}
+
+// revokeTeamRights completes a removal or a demotion in a locked team, or refuses it if no owner is left. It withdraws the invitations
+// from and to the user. All open pages of the user connect again, and those of other teams go on.
+func (a *app) revokeTeamRights(ctx context.Context, tx *sql.Tx, team TeamID, userID string) error {
+	const count = `SELECT count(*) FROM memberships WHERE team_id = $1 AND role = $2`
+	var owners int
+	if err := tx.QueryRowContext(ctx, count, team, teamRoleOwner).Scan(&owners); err != nil {
+		return err
+	}
+	if owners == 0 {
+		return actors.Reject("last_owner", "A team needs an owner. Make another member an owner first, or delete the team.")
+	}
+	const withdraw = `DELETE FROM invitations WHERE team_id = $1 AND (sender_id = $2 OR email = (SELECT email FROM users WHERE id = $2))`
+	if _, err := tx.ExecContext(ctx, withdraw, team, userID); err != nil {
+		return err
+	}
+	return EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: userID})
+}

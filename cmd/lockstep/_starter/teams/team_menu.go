@@ -1,0 +1,76 @@
+package main
+
+import (
+	"context"
+	"database/sql"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/livequery"
+
+	"example.com/myapp/internal/ui"
+)
+
+// ShownTeam is the name in the switcher. Each page of a team has it, and assets/app.css hides the page if its rule refuses.
+var ShownTeam = forMembers(livequery.New("shown_team", readTeamName, "teams").Key("teams", "id"))
+
+func readTeamName(ctx context.Context, tx *sql.Tx, team TeamID) (string, error) {
+	var name string
+	err := tx.QueryRowContext(ctx, `SELECT name FROM teams WHERE id = $1`, team).Scan(&name)
+	return name, err
+}
+
+// teamMenu returns an item that the menu has on the pages of a team. Its page is a path in the team, such as "/customers".
+func teamMenu(label, page, icon string, may teamRight) menuItem {
+	return menuItem{label: label, icon: icon, pathFor: func(ctx context.Context) string {
+		team := teamAccessOf(ctx).entered.ID
+		if team == "" || may(ctx, team) != nil {
+			return ""
+		}
+		return team.path(page)
+	}}
+}
+
+// teamSections returns the pages of the team that the user's menu has.
+func teamSections(ctx context.Context, team TeamID) []string {
+	var pages []string
+	for _, item := range navigationOf(ctx).items(ctx) {
+		if page, ok := strings.CutPrefix(item.path, team.path("/")); ok {
+			pages = append(pages, "/"+page)
+		}
+	}
+	return pages
+}
+
+// TeamPosition is where the user is, without ids and filters, which mean nothing in another team.
+type TeamPosition struct {
+	Team    TeamID `json:"team_id"`
+	Section string `json:"section"` // one of teamSections, or ""
+}
+
+func teamPositionOf(ctx context.Context, team TeamID) TeamPosition {
+	for _, page := range teamSections(ctx, team) {
+		if navigationOf(ctx).isAt(menuItem{path: team.path(page)}) {
+			return TeamPosition{Team: team, Section: page}
+		}
+	}
+	return TeamPosition{Team: team}
+}
+
+// switchTo leads through openTeam, because the user may have no right to the same section in the other team.
+func (p TeamPosition) switchTo(other TeamID) ui.Link {
+	return ui.Link(other.path("")).With("section", p.Section)
+}
+
+// openTeam leads to the section that the switcher asks for, or else to the first one. The members come last.
+func openTeam(w http.ResponseWriter, r *http.Request) {
+	sections := teamSections(r.Context(), teamOf(r))
+	page := membershipsPath
+	if wanted := r.URL.Query().Get("section"); slices.Contains(sections, wanted) {
+		page = wanted
+	} else if i := slices.IndexFunc(sections, func(s string) bool { return s != membershipsPath }); i >= 0 {
+		page = sections[i]
+	}
+	http.Redirect(w, r, teamOf(r).path(page), http.StatusSeeOther)
+}
