@@ -235,7 +235,7 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 	must(t, err)
 	a.mux.Handle("/lockstep/", http.StripPrefix("/lockstep", a.live.Handler()))
 	a.Site = webtest.Serve(t, a.live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		a.mux.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), sessionKey{}, "secret")))
+		a.mux.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), sessionKey{}, cmp.Or(r.Header.Get("User"), "secret"))))
 	}))
 	synctest.Wait()
 	return a

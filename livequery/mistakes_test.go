@@ -137,6 +137,7 @@ func TestOpenNamesMistakesInDefinitions(t *testing.T) {
 			N int
 		}]),
 		"are a time.Time":       livequery.New("q", readNothing[time.Time], "orders").Key("orders", "day"),
+		"names no table":        livequery.New("q", readNothing[int], "orders").RuleReads(),
 		"not one of its tables": livequery.New("q", readNothing[int], "orders").Key("order", "id"),
 		`json:"customer_id"`:    livequery.New("q", readNothing[filter], "orders").Key("orders", "customer_id"),
 		"without quotes":        livequery.New("q", readNothing[int], `"Order"`),

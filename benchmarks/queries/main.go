@@ -30,6 +30,7 @@ var (
 	postgresURL = flag.String("server", "postgres://postgres@127.0.0.1:5432/postgres", "a PostgreSQL server, on which the database "+database+" is created")
 	viewers     = flag.Int("viewers", 1000, "open pages")
 	changes     = flag.Int("changes", 30, "updates for each design, one a second")
+	rights      = flag.Bool("rights", false, "compare the ways in which the pages of a live query can lose a right")
 	quick       = flag.Bool("quick", false, "only show that it runs")
 	serveDesign = flag.String("serve", "", "be the server of this design, for the process that measures")
 )
@@ -38,6 +39,9 @@ func main() {
 	flag.Parse()
 	if *quick {
 		*viewers, *changes = 30, 2
+	}
+	if *rights {
+		designs = rightsDesigns
 	}
 	run := compare
 	if *serveDesign != "" {
@@ -60,7 +64,7 @@ func compare(ctx context.Context) error {
 	defer server.Close(ctx)
 	const drop = "DROP DATABASE IF EXISTS " + database + " WITH (FORCE)"
 	defer server.Exec(ctx, drop)
-	fmt.Println("| design | queries | server CPU, ms | commit to viewer, p95 ms | live query / this: queries | CPU | p95 |")
+	fmt.Println("| design | queries | server CPU, ms | commit to viewer, p95 ms | first / this: queries | CPU | p95 |")
 	fmt.Println("| --- | ---: | ---: | ---: | ---: | ---: | ---: |")
 	var ours figures
 	for i, d := range designs {
@@ -126,7 +130,7 @@ func millis(d time.Duration) float64 { return d.Seconds() * 1000 }
 
 // startServer starts this program again as the server of a design, and returns its address.
 func startServer(d design) (site string, stop func(), err error) {
-	cmd := exec.Command(os.Args[0], "-serve", d.name, "-server", *postgresURL)
+	cmd := exec.Command(os.Args[0], "-serve", d.name, "-server", *postgresURL, fmt.Sprint("-rights=", *rights))
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {

@@ -60,7 +60,7 @@ type querier interface {
 var (
 	orders    = livequery.New("orders", listOrders, "orders")
 	orderRows = views.List("rows", orders, order.key, rows, row)
-	queries   atomic.Int64 // calls of listOrders
+	queries   atomic.Int64 // calls of listOrders, and of the rule with -rights
 )
 
 func listOrders(ctx context.Context, db querier, filter int) ([]order, error) {
@@ -107,7 +107,8 @@ func serve(ctx context.Context) error {
 }
 
 func (s *server) serveLiveQuery(ctx context.Context, listener net.Listener) error {
-	rt := must(runtime.Open(ctx, s.store, runtime.Config{Types: []actors.AnyType{orders}, Policy: actors.InsecureAllowAll()}))
+	cfg := runtime.Config{Types: []actors.AnyType{orders}, Policy: s.guard(ctx, *serveDesign), InstallTriggers: true}
+	rt := must(runtime.Open(ctx, s.store, cfg))
 	live := must(web.New(rt, web.Config{}))
 	s.mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	s.mux.Handle("/page", live.Page(func(r *http.Request) (templ.Component, error) { return liveTable(filterOf(r)), nil }))
