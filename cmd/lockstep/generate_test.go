@@ -24,6 +24,10 @@ var checkedResources = []string{
 	"--shared fees amount:money:unique",
 	"--shared passes fee:references:unique",
 	"visits pass:references 'time_window:references?'",
+	"--team clients name:string:unique 'email:email?'",
+	"--team deals title:string 'client:references?' 'seller:references:users?'",
+	"--team --actor scoreboard",
+	"--team stages deal:references 'previous:references:stages?' 'fee:references?' done:bool",
 }
 
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
@@ -68,13 +72,12 @@ func randomResources(random *rand.Rand) []string {
 	if full {
 		count = len(plurals)
 	}
-	private, public := []string{"notes", "products"}, []string{"users", "samples"} // the tables to refer to
+	public := []string{"users", "samples"}                                                     // the tables to refer to
+	private := map[string][]string{"": {"notes", "products"}, "--team": {"clients", "stages"}} // by the flag that may refer to them
 	var lines []string
 	for i, p := range random.Perm(len(plurals))[:count] {
-		flag, targets := []string{"", "--shared", "--admin"}[i%3], public
-		if flag == "" {
-			targets = slices.Concat(private, public)
-		}
+		flag := []string{"", "--admin", "--team", "--shared"}[i%4]
+		targets := slices.Concat(private[flag], public)
 		line, hasLabel := flag+" "+plurals[p], false
 		for _, n := range random.Perm(len(names))[:1+random.IntN(8)] {
 			typ := types[random.IntN(len(types))]
@@ -88,8 +91,8 @@ func randomResources(random *rand.Rand) []string {
 			line += fmt.Sprintf(" '%s:%s%s'", names[n], typ, []string{"", "?"}[random.IntN(2)])
 		}
 		lines = append(lines, line)
-		if hasLabel && flag == "" {
-			private = append(private, plurals[p])
+		if hasLabel && private[flag] != nil {
+			private[flag] = append(private[flag], plurals[p])
 		} else if hasLabel {
 			public = append(public, plurals[p])
 		}

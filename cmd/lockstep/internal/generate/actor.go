@@ -8,13 +8,17 @@ type actor struct {
 }
 
 func planActor(app *application, request request) (addition, error) {
+	if err := app.checkTeamPage(request); err != nil {
+		return addition{}, err
+	}
 	a := actor{access: request.access, Module: app.module, One: request.name, Many: request.name.plural()}
 	if a.Many == a.One {
 		a.Many += "_actors"
 	}
 	files, err := renderCode("actor", a.One.fileStem(), a)
-	return addition{files: files, feature: a.One.Local() + "Feature", path: a.Path(), notes: []string{a.note(a.One.Words())}}, err
+	notes := []string{a.note(a.One.Words())}
+	return addition{files: files, feature: a.One.Local() + "Feature", path: a.wayTo(a.Path(), a.One), notes: notes}, err
 }
 
-// Path returns the address of the actor's page.
+// Path returns the address of the actor's page, without its team.
 func (a actor) Path() string { return "/" + a.One.Dashed() }

@@ -15,15 +15,18 @@ func identifier(name string) claim { return claim("the identifier " + name) }
 
 // registrars says what the first text among the arguments of a function names. A method has no receiver here.
 var registrars = map[string]string{
-	"actors.Define":    "the actor type or live query",
-	"livequery.New":    "the actor type or live query",
-	"table.ChoicesOf":  "the actor type or live query",
-	"table.NewChoices": "the actor type or live query",
-	"views.DefineForm": "the form",
-	"Get":              "the route GET",
-	"Mount":            "the route GET",
-	"Route":            "the route GET",
-	"Post":             "the route POST",
+	"actors.Define":         "the actor type or live query",
+	"livequery.New":         "the actor type or live query",
+	"table.ChoicesOf":       "the actor type or live query",
+	"table.TeamChoicesOf":   "the actor type or live query",
+	"table.MemberChoicesOf": "the actor type or live query",
+	"table.SharedChoicesOf": "the actor type or live query",
+	"table.NewChoices":      "the actor type or live query",
+	"views.DefineForm":      "the form",
+	"Get":                   "the route GET",
+	"Mount":                 "the route GET",
+	"Route":                 "the route GET",
+	"Post":                  "the route POST",
 }
 
 // declarations returns the identifiers of a file's package. A method has its receiver's type before it: app.routes.

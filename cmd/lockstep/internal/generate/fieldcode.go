@@ -26,6 +26,8 @@ func (f *field) expand(piece string) string {
 			return string(f.Target.Table)
 		case "values": // productCategoryChoices
 			return f.Variable()
+		case "choices": // productCategoryChoices.In(team)
+			return f.expand("$values" + textIf(f.of.IsTeam, ".In(team)") + textIf(f.IsMember(), ".WithStored(row.$Field, row.$Name)"))
 		case "head": // "Category", "category"
 			return f.Head()
 		case "input": // "Category", "category_id"

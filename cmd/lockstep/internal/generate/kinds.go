@@ -176,7 +176,7 @@ var kinds = []kind{
 		required: code{
 			check: `in.$Field != "", "missing", "Choose the $words."`,
 			cell:  `@c.Text($head, table.Reference(row.$Field, row.$Name))`,
-			input: `@ui.ReferenceField($input, row.$Field, $values$required`,
+			input: `@ui.ReferenceField($input, row.$Field, $choices$required`,
 		},
 	},
 }

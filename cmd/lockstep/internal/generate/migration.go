@@ -16,10 +16,13 @@ func (r *resource) migration() []byte {
 	}
 	fmt.Fprintf(&b, "CREATE TABLE %s (\n", r.Many)
 	r.writeColumns(&b)
+	if r.IsTeam {
+		r.writeTeamKeys(&b)
+	}
 	b.WriteString(");\n")
 	for _, f := range r.fieldsWhere(func(f *field) bool { return f.IsUnique }) {
 		onlyFilled := textIf(f.IsOptional && f.kind.empty == emptyText, " WHERE $column <> ''")
-		b.WriteString(f.expand(fmt.Sprintf("CREATE UNIQUE INDEX %s_unique_$column ON %[1]s (%s%s)%s;\n", r.Many, r.ownerKey(), f.kind.unique, onlyFilled)))
+		b.WriteString(f.expand(fmt.Sprintf("CREATE UNIQUE INDEX %s_unique_$column ON %[1]s (%s%s)%s;\n", r.Many, r.scopeKey(), f.kind.unique, onlyFilled)))
 	}
 	r.writeIndexes(&b)
 	return b.Bytes()
@@ -33,13 +36,13 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 	write := func(column name, rest string) { fmt.Fprintf(b, "\t%-*s %s\n", width, column, rest) }
 
 	write("id", "text PRIMARY KEY,")
-	if r.IsOwned() {
-		write("owner", "text NOT NULL REFERENCES users ON DELETE CASCADE,")
+	if s := r.Scope(); s != nil {
+		write(name(s.Column), "text NOT NULL REFERENCES "+s.table+" ON DELETE CASCADE,")
 	}
 	write("created", "bigint NOT NULL, -- Unix microseconds")
 	for i, f := range r.Fields {
 		rest := f.definition()
-		if i < len(r.Fields)-1 {
+		if i < len(r.Fields)-1 || r.IsTeam {
 			rest += ","
 		}
 		if f.kind.unit != "" {
@@ -47,6 +50,15 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 		}
 		write(f.Column(), rest)
 	}
+}
+
+func (r *resource) writeTeamKeys(b *bytes.Buffer) {
+	b.WriteString("\n\t-- A foreign key includes the team, so that the database refuses a reference to another team's row.\n")
+	keys := []string{"UNIQUE (team_id, id)"}
+	for _, f := range r.fieldsWhere((*field).StaysInTeam) {
+		keys = append(keys, f.expand("FOREIGN KEY (team_id, $column) REFERENCES $target (team_id, id)"))
+	}
+	b.WriteString("\t" + strings.Join(keys, ",\n\t") + "\n")
 }
 
 // definition returns what follows the column's name in CREATE TABLE.
@@ -58,15 +70,23 @@ func (f *field) definition() string {
 	case f.kind.empty == emptyText:
 		definition += " NOT NULL DEFAULT ''"
 	}
+	if f.StaysInTeam() { // writeTeamKeys adds its foreign key
+		return definition
+	}
 	return strings.TrimSpace(definition + " " + f.expand(f.kind.sqlRest))
 }
 
-// ownerKey returns the start of an index.
-func (r *resource) ownerKey() string { return textIf(r.IsOwned(), "owner, ") }
+// scopeKey returns the start of an index.
+func (r *resource) scopeKey() string {
+	if s := r.Scope(); s != nil {
+		return s.Column + ", "
+	}
+	return ""
+}
 
 func (r *resource) writeIndexes(b *bytes.Buffer) {
 	index := func(suffix name, key string) string {
-		return fmt.Sprintf("CREATE INDEX %s_%s ON %[1]s (%[3]s%screated, id);\n", r.Many, suffix, r.ownerKey(), textIf(key != "", key+", "))
+		return fmt.Sprintf("CREATE INDEX %s_%s ON %[1]s (%[3]s%screated, id);\n", r.Many, suffix, r.scopeKey(), textIf(key != "", key+", "))
 	}
 	both := []string{index("by_created", "")}
 	var postgres []string
@@ -74,7 +94,8 @@ func (r *resource) writeIndexes(b *bytes.Buffer) {
 		key := f.expand(f.kind.order.key)
 		switch {
 		case f.IsReference(): // for deletes in the other table
-			both = append(both, fmt.Sprintf("CREATE INDEX %s_by_%s ON %[1]s (%[3]s);\n", r.Many, f.Name, f.Column()))
+			key = string(f.Column()) + textIf(f.StaysInTeam(), ", team_id")
+			both = append(both, fmt.Sprintf("CREATE INDEX %s_by_%s ON %[1]s (%[3]s);\n", r.Many, f.Name, key))
 			continue
 		case f.kind.order.isPostgresOnly:
 			postgres = append(postgres, index("by_"+f.Name, key))

@@ -10,10 +10,10 @@ import (
 
 // target is the table to which a field refers.
 type target struct {
-	Table   name
-	Alias   string // in the resource's SELECT
-	IsOwned bool
-	label   columns // as schema.label returns it
+	Table name
+	Alias string // in the resource's SELECT
+	Scope *scope
+	label columns // as schema.label returns it
 }
 
 // resolve completes the target of a reference. The schema includes the resource's own table.
@@ -29,8 +29,11 @@ func (f *field) resolve(tables schema) error {
 			t.Table, f.Name, strings.Join(names, ", "))
 	}
 	id, _ := columns.find("id")
-	t.IsOwned = columns.has("owner")
+	t.Scope = columns.scope()
 	t.label = tables.label(string(t.Table))
+	if err := f.checkTeam(tables); err != nil {
+		return err
+	}
 	switch {
 	case !id.isText():
 		return fmt.Errorf("the table %s needs a column id of the type text to be referred to", t.Table)
@@ -38,13 +41,64 @@ func (f *field) resolve(tables schema) error {
 		return fmt.Errorf("the table %s has no column by which users could choose a row: give it a column name", t.Table)
 	case t.Table == f.of.Many && !f.IsOptional:
 		return fmt.Errorf("the first row would have nothing to refer to: write '%s:references:%s?'", f.Name, t.Table)
-	case t.IsOwned && !f.of.IsOwned():
+	case f.StaysInTeam() && !id.hasTeamKey:
+		return fmt.Errorf("a reference within a team needs a key that %s lacks: "+
+			`add a migration with "CREATE UNIQUE INDEX %[1]s_in_team ON %[1]s (team_id, id);"`, t.Table)
+	case t.IsOwned() && !f.of.IsOwned():
 		return fmt.Errorf("each row of %s is private to its owner, and shared %s would show it to others: "+
 			"leave out --shared and --admin, or generate %[1]s with one of them", t.Table, f.of.Many)
 	}
 	t.Alias = f.of.freeAlias(string(f.Name[:1]))
 	return nil
 }
+
+// checkTeam refuses a reference that would show a team's rows to others, or a user's rows to a team.
+func (f *field) checkTeam(tables schema) error {
+	t, r := f.Target, f.of
+	switch {
+	case tables.hasTeams() && slices.Contains(membershipTables, string(t.Table)):
+		return fmt.Errorf("no field can refer to %s: with --team, each row belongs to a team without a field, "+
+			"and member:references:users names one of its members", t.Table)
+	case t.Scope == teamScope && !r.IsTeam:
+		return fmt.Errorf("each row of %s belongs to a team, and %s would show it to others: generate %[2]s with --team", t.Table, r.Many)
+	case r.IsTeam && tables[string(t.Table)].has(ownerScope.Column):
+		return fmt.Errorf("each row of %s is private to its owner, and %s would show it to a team: "+
+			"generate %[1]s with --team or --shared, or leave the field out", t.Table, r.Many)
+	}
+	return nil
+}
+
+// StaysInTeam reports whether the field refers from a row of a team to another row of that team.
+func (f *field) StaysInTeam() bool {
+	return f.of.IsTeam && (f.Target.Table == f.of.Many || f.of.tables.isPerTeam(string(f.Target.Table)))
+}
+
+// IsMember reports whether the field names a member of its row's team.
+func (f *field) IsMember() bool { return f.of.IsTeam && f.Target.Table == "users" }
+
+// offer is a set of rows that a combobox offers.
+type offer struct {
+	Function string // of package table, which defines the choices
+	Comment  string // for the generated code
+	note     string // for the command's output
+}
+
+// Offer returns the rows that the combobox of a reference offers.
+func (f *field) Offer() offer {
+	rows := f.Target.Table.Words()
+	switch {
+	case f.IsMember():
+		return offer{"MemberChoicesOf", "each team its members", "their team's members"}
+	case f.StaysInTeam():
+		return offer{"TeamChoicesOf", "each team its own " + rows, "their team's " + rows}
+	case f.Target.IsOwned():
+		return offer{"ChoicesOf", "each user their own " + rows, "their own " + rows}
+	}
+	return offer{textIf(f.of.IsTeam, "Shared") + "ChoicesOf", "all " + rows + " to everyone who may use " + f.of.Many.Words(), "all " + rows}
+}
+
+// IsOwned reports whether the rows are private to users.
+func (t target) IsOwned() bool { return t.Scope == ownerScope }
 
 // shown returns the column whose value stands for a row.
 func (t target) shown() column { return t.label[len(t.label)-1] }
@@ -68,6 +122,12 @@ func (t target) Reads() []string {
 		tables = append(tables, c.refersTo)
 	}
 	return tables
+}
+
+// Reads and TeamReads divide the target's Reads, as the fields of table.Source do.
+func (f *field) Reads() []string { return slices.DeleteFunc(f.Target.Reads(), f.of.tables.isPerTeam) }
+func (f *field) TeamReads() []string {
+	return slices.DeleteFunc(f.Target.Reads(), func(table string) bool { return !f.of.tables.isPerTeam(table) })
 }
 
 // LabelType returns the type of Label in Go.

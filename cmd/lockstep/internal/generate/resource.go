@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -24,8 +25,14 @@ func planResource(app *application, request request) (addition, error) {
 	for table, title := range app.titles {
 		migrations.tables[table].change(title, func(c *column) { c.isTitle = true })
 	}
+	if request.IsTeam || app.hasTeams() {
+		migrations.tables.markTeams()
+	}
 	r, err := newResource(app.module, request, migrations.tables)
 	if err != nil {
+		return addition{}, err
+	}
+	if err := app.checkTeamPage(request); err != nil {
 		return addition{}, err
 	}
 	files, err := renderCode("resource", r.Many.fileStem(), r)
@@ -36,16 +43,13 @@ func planResource(app *application, request request) (addition, error) {
 	files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
 	for _, f := range r.References() {
-		which := "all"
-		if f.Target.IsOwned {
-			which = "their own"
-		}
-		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s %s.", f.Name, name(strings.TrimSuffix(f.Target.label[0].name, "_id")).Words(), which, f.Target.Table.Words()))
+		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
+		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
 	}
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
-	return addition{files: files, feature: r.One.Local() + "Feature", path: r.Path(), notes: notes}, nil
+	return addition{files: files, feature: r.One.Local() + "Feature", path: r.wayTo(r.Path(), r.Many), notes: notes}, nil
 }
 
 func newResource(module string, request request, tables schema) (*resource, error) {
@@ -60,6 +64,9 @@ func newResource(module string, request request, tables schema) (*resource, erro
 		}
 	}
 	tables.apply(string(r.migration()))
+	if r.IsTeam {
+		tables.markTeams()
+	}
 	for i, f := range r.Fields {
 		if !f.IsReference() {
 			continue
@@ -102,6 +109,10 @@ func (r *resource) addField(typed string) error {
 		return fmt.Errorf("%q is a keyword of SQL: %s", f.Name, instead)
 	case slices.Contains(standardColumns, string(f.Name)):
 		return fmt.Errorf("the command manages the columns %s itself: leave the field out, or %s", strings.Join(standardColumns, ", "), instead)
+	case r.IsTeam && (f.Name == "team" || f.Name == "team_id"):
+		return fmt.Errorf("with --team, the command manages the team of a row itself: leave the field out, or %s", instead)
+	case r.tables.hasTeams() && f.Column() == "team_id":
+		return fmt.Errorf("the column team_id is for rows that belong to a team: use --team in place of the field, or %s", instead)
 	case f.IsFilter() && slices.Contains(listParameters, string(f.Name)):
 		return fmt.Errorf("the field gets a filter, and each list already uses %q: %s", f.Name, instead)
 	}
@@ -118,7 +129,7 @@ func (r *resource) addField(typed string) error {
 	return nil
 }
 
-// Path returns the address of the list.
+// Path returns the address of the list, without its team.
 func (r *resource) Path() string { return "/" + r.Many.Dashed() }
 
 // Alias returns the name of the table in its SELECT.
@@ -166,20 +177,36 @@ func (r *resource) Sorted() []*field { return r.fieldsWhere((*field).IsSorted) }
 
 // Followed returns the tables that the resource's queries read, each once.
 func (r *resource) Followed() []target {
-	followed := []target{{Table: r.Many, IsOwned: r.IsOwned()}}
+	followed := []target{{Table: r.Many, Scope: r.Scope()}}
 	for _, f := range r.References() {
 		for _, table := range append([]string{string(f.Target.Table)}, f.Target.Reads()...) {
 			if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == name(table) }) {
-				followed = append(followed, target{Table: name(table), IsOwned: r.tables[table].has("owner")})
+				followed = append(followed, target{Table: name(table), Scope: r.tables[table].scope()})
 			}
 		}
 	}
 	return followed
 }
 
-// RowsIn returns the code for the rows that a user may use, from the code for that user's id.
-func (r *resource) RowsIn(owner string) string {
-	return r.One.Local() + "Rows" + textIf(r.IsOwned(), ".In("+owner+")")
+// RowsOf returns the code for the rows in the scope of a variable, which is the request r, or else the parameters of a query.
+func (r *resource) RowsOf(variable string) string {
+	rows, s := r.One.Local()+"Rows", r.Scope()
+	switch {
+	case s == nil:
+		return rows
+	case variable == "r":
+		return rows + ".In(" + s.ofRequest + ")"
+	}
+	return rows + ".In(" + variable + "." + s.Field + ")"
+}
+
+// Address returns the code for the address of the list with the filter f, followed by a text and by the values of more code.
+func (r *resource) Address(suffix string, more ...string) string {
+	path := strings.Join(append([]string{strconv.Quote(r.Path() + suffix)}, more...), "+")
+	if r.IsTeam {
+		return "f.Team.path(" + path + ")"
+	}
+	return path
 }
 
 func (r *resource) fieldsWhere(keep func(*field) bool) []*field {

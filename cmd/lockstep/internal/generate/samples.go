@@ -66,24 +66,29 @@ func (r *resource) Foreign() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Many })
 }
 
-// Private returns the fields that refer to another table whose rows have owners.
+// Private returns the fields that refer to another table whose rows are not all offered.
 func (r *resource) Private() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.Target.IsOwned && f.Target.Table != r.Many })
+	return r.fieldsWhere(func(f *field) bool { return (f.Target.Scope != nil || f.IsMember()) && f.Target.Table != r.Many })
+}
+
+// Recursive returns the fields that refer to the resource's own table.
+func (r *resource) Recursive() []*field {
+	return r.fieldsWhere(func(f *field) bool { return f.Target.Table == r.Many })
 }
 
 // parent describes one row in each table to which a resource refers, directly or not. No two parents have an equal value, because any
 // column can be unique. ada's values are the lowest.
 type parent struct {
-	user     string
-	id, text string // SQL, which reads the user from the table users
-	number   string
-	day      string
+	user, team string
+	id, text   string // SQL, which reads the user from the table users
+	number     string
+	day        string
 }
 
 var (
-	adasParent     = parent{"ada", "id", "name", "1", "2025-01-01"}
-	bensParent     = parent{"ben", "id", "name", "2", "2025-01-02"}
-	numberedParent = parent{"ada", "'rNN'", "'Sample NN'", "1NN", "2026-01-NN"}
+	adasParent     = parent{"ada", "acme", "id", "name", "1", "2025-01-01"}
+	bensParent     = parent{"ben", "beta", "id", "name", "2", "2025-01-02"}
+	numberedParent = parent{"ada", "acme", "'rNN'", "'Sample NN'", "1NN", "2026-01-NN"}
 )
 
 // Parents returns the statements that give each user one row to refer to. That row has the id of its user.
@@ -108,10 +113,10 @@ func (r *resource) insertParents(p parent, fields []*field, filled ...string) []
 		label := r.tables.label(table)
 		var names, values []string
 		for _, c := range r.tables[table] {
-			if !c.isRequired && c.name != "id" && (label == nil || c != label[0]) {
+			if !c.isRequired && !c.isTeam && c.name != "id" && (label == nil || c != label[0]) {
 				continue
 			}
-			if c.name != "owner" {
+			if c.name != "owner" && !c.isTeam {
 				add(c.refersTo)
 			}
 			names, values = append(names, c.name), append(values, p.sample(c).SQL)
@@ -130,6 +135,8 @@ func (p parent) sample(c column) sample {
 	switch {
 	case c.name == "owner":
 		return sample{SQL: "id"}
+	case c.isTeam:
+		return textSample(p.team)
 	case c.name == "id" || c.refersTo != "":
 		return sample{SQL: p.id}
 	case c.isText():

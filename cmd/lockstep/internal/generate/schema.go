@@ -31,6 +31,8 @@ type column struct {
 	isString   bool   // it has the index that a field of the type string gets
 	isEnum     bool   // it has the index that an enum gets
 	isTitle    bool   // its field in the application's code has the fieldtag title
+	isTeam     bool   // it has the team of its row; markTeams sets it
+	hasTeamKey bool   // with team_id, it is a foreign key, or a unique key if it is the id
 	unit       string // "cents" if its line ends with that comment
 }
 
@@ -46,6 +48,8 @@ var (
 	dropColumn   = regexp.MustCompile(`^drop (?:column )?(?:if exists )?(\w+)`)
 	addColumn    = regexp.MustCompile(`^add (?:column )?(?:if not exists )?(\w+) (\w+)(.*)`)
 	foreignKey   = regexp.MustCompile(` references (?:\w+\.)?(\w+)`)
+	tableKey     = regexp.MustCompile(`\b(foreign key|primary key|unique) ?\(([\w, ]+)\)(?: ?references (?:\w+\.)?(\w+))?`)
+	uniqueIndex  = regexp.MustCompile(`^create unique index .*\bon (?:\w+\.)?(\w+)(?: using btree)? ?(\([\w, ]+\))$`)
 )
 
 var (
@@ -109,10 +113,14 @@ func (s schema) apply(script string) {
 			for _, definition := range splitList(m[2]) {
 				s.alter(m[1], "add "+definition)
 			}
+			s[m[1]].addTeamKeys(m[2])
 		} else if m := alterTable.FindStringSubmatch(statement); m != nil {
 			for _, action := range splitList(m[2]) {
 				s.alter(m[1], action)
 			}
+			s[m[1]].addTeamKeys(m[2])
+		} else if m := uniqueIndex.FindStringSubmatch(statement); m != nil {
+			s[m[1]].addTeamKeys("unique " + m[2])
 		} else if m := dropTable.FindStringSubmatch(statement); m != nil {
 			delete(s, m[1])
 		} else if m := stringIndex.FindStringSubmatch(statement); m != nil {
@@ -139,6 +147,23 @@ func (s schema) alter(table, action string) {
 			c.refersTo = key[1]
 		}
 		s[table] = append(s[table], c)
+	}
+}
+
+// addTeamKeys follows the constraints of a table that name team_id, alone or with one other column.
+func (cs columns) addTeamKeys(definitions string) {
+	for _, m := range tableKey.FindAllStringSubmatch(definitions, -1) {
+		isForeign, names, table := m[1] == "foreign key", splitList(m[2]), m[3]
+		team := slices.Index(names, teamScope.Column)
+		switch {
+		case team < 0:
+		case isForeign && len(names) == 1:
+			cs.change(names[team], func(c *column) { c.refersTo = table })
+		case isForeign && len(names) == 2:
+			cs.change(names[1-team], func(c *column) { c.refersTo, c.hasTeamKey = table, true })
+		case len(names) == 2 && slices.Contains(names, "id"):
+			cs.change("id", func(c *column) { c.hasTeamKey = true })
+		}
 	}
 }
 

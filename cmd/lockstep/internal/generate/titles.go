@@ -11,7 +11,7 @@ import (
 )
 
 // tableConstructor matches the function of a call that connects a struct with a table.
-var tableConstructor = regexp.MustCompile(`^table\.New(?:Scoped)?\[(\w+)`)
+var tableConstructor = regexp.MustCompile(`^table\.New(?:Scoped|PerTeam)?\[(\w+)`)
 
 // titlesIn returns the tag db of each field with the fieldtag title, by the name of its table. A developer may have moved that word to
 // another field, and a new reference must show what the table's own list shows.
@@ -62,10 +62,10 @@ func (s schema) label(table string, visited ...string) columns {
 	visited = append(slices.Clip(visited), table)
 	for _, c := range slices.SortedStableFunc(slices.Values(s[table]), func(a, b column) int { return a.rank() - b.rank() }) {
 		switch {
-		case slices.Contains(standardColumns, c.name), slices.Contains(visited, c.refersTo):
+		case slices.Contains(standardColumns, c.name), c.isTeam, slices.Contains(visited, c.refersTo):
 		case c.refersTo == "":
 			return columns{c}
-		case s[c.refersTo].has("id") && (s[table].has("owner") || !s[c.refersTo].has("owner")): // a shared row must not show a private one
+		case s[c.refersTo].has("id") && s.mayShow(table, c):
 			if rest := s.label(c.refersTo, visited...); rest != nil {
 				return append(columns{c}, rest...)
 			}

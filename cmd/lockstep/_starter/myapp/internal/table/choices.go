@@ -16,14 +16,19 @@ type Source struct {
 	Label string                       // SQL for the text that users see; a row without one is not offered
 	Owner func(context.Context) string // returns the user whose rows are offered; if it is nil, all rows are offered
 	Reads []string                     // the tables of subqueries in Label
+
+	TeamReads []string // is Reads for the tables that have the column team_id
+	inTeam    string   // the condition for the rows of a team, which is in Lookup.Owner
 }
 
 // Choices are the rows of a Source for a combobox.
 type Choices struct {
 	Query  *livequery.Query[Lookup, []views.Choice] // belongs into the types of a feature, and needs a rule
 	source Source
-	find   func(context.Context, *sql.Tx, Lookup) ([]views.Choice, error)
+	find   finder
 }
+
+type finder func(context.Context, *sql.Tx, Lookup) ([]views.Choice, error)
 
 // Lookup is one question of a combobox.
 type Lookup struct {
@@ -39,7 +44,7 @@ func NewChoices(name string, source Source) Choices {
 }
 
 func (c Choices) named(name string) Choices {
-	c.Query = livequery.New(name, c.find, append([]string{c.source.Table}, c.source.Reads...)...)
+	c.Query = livequery.New(name, c.find, c.source.tables()...)
 	return c
 }
 
@@ -68,10 +73,14 @@ func (c Choices) Check(ctx context.Context, tx *sql.Tx, field, id string) error 
 }
 
 func (c Choices) check(ctx context.Context, tx *sql.Tx, owner, field, id string) error {
+	return c.find.check(ctx, tx, owner, field, id)
+}
+
+func (find finder) check(ctx context.Context, tx *sql.Tx, owner, field, id string) error {
 	if id == "" {
 		return nil
 	}
-	found, err := c.find(ctx, tx, Lookup{Owner: owner, ID: id, Limit: 1})
+	found, err := find(ctx, tx, Lookup{Owner: owner, ID: id, Limit: 1})
 	if err == nil && len(found) == 0 {
 		return errNoChoice(field)
 	}
@@ -87,6 +96,10 @@ func (c Choices) read(ctx context.Context, lookup Lookup) ([]views.Choice, error
 	return views.Read(ctx, c.Query.With(lookup))
 }
 
+func (s Source) tables() []string {
+	return slices.Concat([]string{s.Table}, s.Reads, s.TeamReads)
+}
+
 func (s Source) owner(ctx context.Context) string {
 	if s.Owner == nil {
 		return ""
@@ -99,6 +112,9 @@ func (s Source) query(lookup Lookup, order string) Query {
 	q := Query{Select: "id, " + s.Label, From: s.Table, id: "id", order: " ORDER BY " + order + ", id"}
 	if s.Owner != nil {
 		q.Where("owner = ?", lookup.Owner)
+	}
+	if s.inTeam != "" {
+		q.Where(s.inTeam, lookup.Owner)
 	}
 	if lookup.ID != "" {
 		q.whereID(storableIDs([]string{lookup.ID}))

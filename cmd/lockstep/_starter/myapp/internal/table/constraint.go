@@ -64,7 +64,7 @@ func (l *layout[T]) explain(err error) error {
 		if v.isUniqueIndex(l.def.Name, c.db) {
 			return actors.RejectField(c.name, "taken", "Another record already has this value.")
 		}
-		if v.name == l.def.Name+"_"+c.db+"_fkey" { // on PostgreSQL, another transaction can delete a row after checkReferences
+		if v.isForeignKey(l.def.Name, c.db) { // on PostgreSQL, another transaction can delete a row after checkReferences
 			return errNoChoice(c.name)
 		}
 	}
@@ -73,6 +73,10 @@ func (l *layout[T]) explain(err error) error {
 		return actors.Reject("refused", "Nothing was changed, because the database does not allow these values.")
 	}
 	return v.rejection(err)
+}
+
+func (v violation) isForeignKey(table, column string) bool {
+	return v.name == table+"_"+column+"_fkey" || v.name == table+"_"+teamColumn+"_"+column+"_fkey"
 }
 
 func (v violation) isUniqueIndex(table, column string) bool {

@@ -2,6 +2,7 @@ package table
 
 import (
 	"cmp"
+	"context"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -41,7 +42,12 @@ type Def struct {
 type Enums map[string][]string
 
 // References has the rows to which fields can refer, by their names in JSON.
-type References map[string]Choices
+type References map[string]AnyChoices
+
+// AnyChoices are Choices or TeamChoices.
+type AnyChoices interface {
+	check(ctx context.Context, tx *sql.Tx, scope, field, id string) error
+}
 
 // layout is what a Def and the struct T say about a table. None of its methods uses the database.
 type layout[T any] struct {

@@ -14,6 +14,7 @@ import (
 type Scoped[T any, S ~string] struct {
 	*layout[T]
 	scopeColumn string
+	needsTeam   bool
 }
 
 // NewScoped returns a table in which a column says to whom a row belongs. No form can set that column.
@@ -24,12 +25,12 @@ func NewScoped[T any, S ~string](column string, def Def) Scoped[T, S] {
 			panic(fmt.Sprintf("table %s: the field %s needs the fieldtag read, because only In sets %s", def.Name, c.field.Name, column))
 		}
 	}
-	return Scoped[T, S]{l, quote(column)}
+	return Scoped[T, S]{layout: l, scopeColumn: quote(column)}
 }
 
-// In returns the rows of one owner.
+// In returns the rows of one owner or team.
 func (t Scoped[T, S]) In(scope S) Rows[T] {
-	return Rows[T]{t.layout, t.scopeColumn, string(scope)}
+	return Rows[T]{t.layout, t.scopeColumn, string(scope), t.needsTeam && scope == ""}
 }
 
 // New returns all rows of a table that has no owners.
@@ -43,6 +44,7 @@ type Rows[T any] struct {
 	*layout[T]
 	scopeColumn string // "" if rows have no owners
 	scope       string
+	lacksTeam   bool
 }
 
 // Select returns a query for these rows, to which you can add conditions.
@@ -50,6 +52,9 @@ func (r Rows[T]) Select() Query {
 	q := Query{Select: r.selected, From: r.aliased() + " " + r.def.Joins}
 	if r.scopeColumn != "" {
 		q.Where(r.def.Alias+"."+r.scopeColumn+" = ?", r.scope)
+	}
+	if r.lacksTeam {
+		q.Where("FALSE")
 	}
 	return q
 }
@@ -82,6 +87,9 @@ func (r Rows[T]) Lock(ctx context.Context, tx *sql.Tx, id string) (none T, _ err
 
 // Insert stores a row under a new id, which it returns.
 func (r Rows[T]) Insert(ctx context.Context, tx *sql.Tx, row T) (string, error) {
+	if r.lacksTeam {
+		return "", fmt.Errorf("insert into %s: the team is empty; a route of a team needs enterTeam", r.def.Name)
+	}
 	written := r.written()
 	clean(&row, written)
 	if err := r.checkReferences(ctx, tx, &row, written); err != nil {
