@@ -27,17 +27,17 @@ const (
 	lockstepModule = "github.com/lockstep-go/lockstep"
 	goVersion      = "1.26.0"
 
-	starterFolder = "_starter/myapp"
+	startersFolder = "_starter"
 )
 
-// embedded has the files of an application. The go command ignores a folder whose name begins with an underscore, so their imports stay
-// out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
+// embedded has the files of an application and of its teams. The go command ignores a folder whose name begins with an underscore, so
+// their imports stay out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
 //
-//go:embed all:_starter/myapp
+//go:embed all:_starter/myapp all:_starter/teams
 var embedded embed.FS
 
 func starterFiles() fs.FS {
-	files, _ := fs.Sub(embedded, starterFolder) // it fails only for a malformed path
+	files, _ := fs.Sub(embedded, startersFolder) // it fails only for a malformed path
 	return files
 }
 
@@ -140,7 +140,7 @@ func findOrigin(ctx context.Context) (origin, error) {
 
 // applicationFiles returns the content of an application's files by their paths. "go mod tidy" has to complete its go.mod.
 func applicationFiles(modulePath string, from origin) (map[string][]byte, error) {
-	today, err := starter.Load(starterFiles())
+	today, err := starter.Load(starter.MainFiles(starterFiles()))
 	if err != nil {
 		return nil, err
 	}

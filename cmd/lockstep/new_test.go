@@ -13,6 +13,8 @@ import (
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
+const starterFolder = startersFolder + "/" + starter.Name
+
 func must(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {

@@ -14,15 +14,15 @@ import (
 
 // runUpdate is the command "update".
 func runUpdate(ctx context.Context, args []string, stdout io.Writer) error {
-	today, err := starter.Load(starterFiles())
+	today, err := starter.LoadSet(starterFiles())
 	if err != nil {
 		return err
 	}
 	// A program from "go install" stays as it is after "go get". With a vendor folder, the module has no folder to compare.
 	found, _ := goCommand(ctx, "", "list", "-m", "-f", "{{.Dir}}", lockstepModule).Output()
 	if folder := strings.TrimSpace(string(found)); folder != "" {
-		installed, err := starter.Load(os.DirFS(filepath.Join(folder, "cmd/lockstep", starterFolder)))
-		if err != nil || !installed.Equal(today) {
+		installed, err := starter.LoadSet(os.DirFS(filepath.Join(folder, "cmd/lockstep", startersFolder)))
+		if err != nil || !installed.Main.Equal(today.Main) || !installed.Teams.Equal(today.Teams) {
 			return errors.New(`this program has another starter than the Lockstep in go.mod: upgrade that, and run "go tool lockstep update"`)
 		}
 	}

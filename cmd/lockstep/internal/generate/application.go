@@ -22,6 +22,8 @@ type application struct {
 	claims   map[claim]string  // the file that makes each
 	titles   map[string]string // the column that names the rows, by table
 	features featureList
+	sources  []file
+	pending  []file // those of teams, if this command adds them
 	// appliesLate is true if the application applies a migration whose number is lower than that of an applied one.
 	appliesLate bool
 }
@@ -63,6 +65,7 @@ func (app *application) readSource(name string) error {
 	}
 	app.appliesLate = app.appliesLate || bytes.Contains(content, []byte("WithAllowOutofOrder(true)"))
 	source := file{name, content}
+	app.sources = append(app.sources, source)
 	parsed, err := source.parse(token.NewFileSet())
 	if err != nil {
 		return err
@@ -88,6 +91,9 @@ func (app *application) checkCollisions(files []file) error {
 		if _, err := os.Lstat(filepath.Join(app.folder, f.name)); err == nil {
 			return fmt.Errorf("the file %s exists: rename it, or choose another name", f.name)
 		}
+	}
+	if err := app.checkPendingNames(files); err != nil {
+		return err
 	}
 	added := map[claim]bool{}
 	for _, f := range files {

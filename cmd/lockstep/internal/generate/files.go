@@ -5,6 +5,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 )
 
 // file has a path in the application's folder.
@@ -13,38 +15,83 @@ type file struct {
 	content []byte
 }
 
-// write creates files, and then replaces one. After an error, it removes what it has created.
-func write(folder string, created []file, replaced file) (err error) {
-	target, err := filepath.EvalSymlinks(filepath.Join(folder, replaced.name))
-	if err != nil {
-		return err
+func (f file) isMigration() bool { return strings.HasPrefix(f.name, "migrations/") }
+
+// withMigrationsLast orders files for writing, because "make dev" applies a migration as soon as it exists.
+func withMigrationsLast(files []file) []file {
+	var code, migrations []file
+	for _, f := range files {
+		if f.isMigration() {
+			migrations = append(migrations, f)
+		} else {
+			code = append(code, f)
+		}
 	}
-	info, err := os.Stat(target)
-	if err != nil {
-		return err
-	}
+	return append(code, migrations...)
+}
+
+// write creates files, and then replaces others. After an error, the folder is as it was.
+func write(folder string, created []file, replaced ...file) (err error) {
 	var done creations
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, done.undo())
 		}
 	}()
-	if err := done.create(target+".new", replaced.content, info.Mode()); err != nil {
-		return err
+	var originals []file
+	for _, f := range replaced {
+		original, err := done.createBeside(filepath.Join(folder, f.name), f.content)
+		if err != nil {
+			return err
+		}
+		originals = append(originals, original)
 	}
 	for _, f := range created {
 		if err := done.create(filepath.Join(folder, f.name), f.content, 0o666); err != nil {
 			return err
 		}
 	}
-	return os.Rename(target+".new", target)
+	for i, original := range originals {
+		if err := os.Rename(original.name+".new", original.name); err != nil {
+			return errors.Join(err, restore(originals[:i]))
+		}
+	}
+	return nil
 }
 
-// creations are the paths of new files.
+func restore(originals []file) error {
+	var errs []error
+	for _, f := range originals {
+		errs = append(errs, os.WriteFile(f.name, f.content, 0o666))
+	}
+	return errors.Join(errs...)
+}
+
+// creations are the paths of new files and folders.
 type creations []string
+
+// createBeside stores the next content of a file under its name with ".new". It returns the file as it is, named by its real path.
+func (c *creations) createBeside(path string, content []byte) (file, error) {
+	target, err := filepath.EvalSymlinks(path)
+	if err != nil {
+		return file{}, err
+	}
+	info, err := os.Stat(target)
+	if err != nil {
+		return file{}, err
+	}
+	original, err := os.ReadFile(target)
+	if err != nil {
+		return file{}, err
+	}
+	return file{target, original}, c.create(target+".new", content, info.Mode())
+}
 
 // create fails if the file exists.
 func (c *creations) create(path string, content []byte, mode fs.FileMode) error {
+	if os.Mkdir(filepath.Dir(path), 0o777) == nil { // otherwise the folder exists, or OpenFile fails too
+		*c = append(*c, filepath.Dir(path))
+	}
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
 		return err
@@ -56,8 +103,10 @@ func (c *creations) create(path string, content []byte, mode fs.FileMode) error 
 
 func (c *creations) undo() error {
 	var errs []error
-	for _, path := range *c {
-		errs = append(errs, os.Remove(path))
+	for _, path := range slices.Backward(*c) {
+		if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) { // it may have been renamed
+			errs = append(errs, err)
+		}
 	}
 	return errors.Join(errs...)
 }

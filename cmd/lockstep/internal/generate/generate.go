@@ -5,6 +5,7 @@
 //
 // It reads the application's Go code and its migrations, without compiling or running either. It then renders the files of the folder
 // templates in memory, and compares what they declare and use with what the application has. Only then does it write.
+// The first command with --team also copies the files of teams (teams.go).
 //
 // The generated code uses the starter's packages ui, table and value. docs/reference/generate.md describes the result.
 package generate
@@ -15,6 +16,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
 )
 
@@ -28,9 +30,10 @@ example:
 types, each optional with ? at its end:
   string  text  email  url  int  float  money  bool  date  datetime  enum:A,B,…  references  references:TABLE
 
-:unique after a type refuses a value that another row of the same owner has, as in sku:string:unique.
+:unique after a type refuses a value that another row of the same owner or team has, as in sku:string:unique.
 
 flags:
+  --team            each team has its own data; the first such command adds teams, members and invitations
   --shared          all signed-in users share the data; by default each user has their own
   --admin           only admins have access, and share the data
   --singular NAME   the name of one row, if it does not follow from the plural`
@@ -38,12 +41,13 @@ flags:
 // addition is a feature that is ready to be written.
 type addition struct {
 	files   []file
+	changed []file   // of the application, with their new contents
 	feature string   // the function for the list of features
 	path    string   // of its page
 	notes   []string // what the command has decided, such as who gets access
 }
 
-// Run runs the command for the application in a folder. today has the files of the starter. After an error, the folder is as it was.
+// Run runs the command for the application in a folder. today is the folder _starter. After an error, the folder is as it was.
 func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 	request, err := parseArguments(args)
 	if errors.Is(err, flag.ErrHelp) {
@@ -57,36 +61,64 @@ func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
+	added, err := app.plan(today, request)
+	if err != nil {
+		return err
+	}
+	if err := write(folder, added.files, added.changed...); err != nil {
+		return err
+	}
+	_, err = io.WriteString(stdout, added.report())
+	return err
+}
+
+// plan returns the feature of a request, together with teams if it is the first that needs them.
+func (app *application) plan(today fs.FS, request request) (addition, error) {
+	if !request.IsTeam || !app.lacksTeams() {
+		return app.planFeature(today, request)
+	}
+	teams, err := app.planTeams(today)
+	if err != nil {
+		return addition{}, err
+	}
+	added, err := app.planFeature(today, request)
+	if err != nil {
+		return addition{}, err
+	}
+	added.files = withMigrationsLast(slices.Concat(teams.files, added.files))
+	added.changed = append(added.changed, teams.changed...)
+	added.notes = slices.Concat(teams.notes, []string{""}, added.notes)
+	return added, nil
+}
+
+func (app *application) planFeature(today fs.FS, request request) (addition, error) {
 	plan := planResource
 	if request.isActor {
 		plan = planActor
 	}
 	added, err := plan(app, request)
 	if err != nil {
-		return err
+		return addition{}, err
 	}
-	if err := app.checkStarter(today, added.files); err != nil {
-		return err
+	if err := app.checkStarter(today, slices.Concat(app.pending, added.files)); err != nil {
+		return addition{}, err
 	}
 	if err := app.checkCollisions(added.files); err != nil {
-		return err
+		return addition{}, err
 	}
 	list, err := app.features.with(added.feature)
-	if err != nil {
-		return err
-	}
-	if err := write(folder, added.files, list); err != nil {
-		return err
-	}
-	_, err = io.WriteString(stdout, added.report(list.name))
-	return err
+	added.changed = []file{list}
+	return added, err
 }
 
-func (a addition) report(changed string) string {
+func (a addition) report() string {
 	var b strings.Builder
 	for _, f := range a.files {
 		fmt.Fprintf(&b, "created  %s\n", f.name)
 	}
-	fmt.Fprintf(&b, "changed  %s\n\n%s\nWith \"make dev\" running, open %s.\n", changed, strings.Join(a.notes, "\n"), a.path)
+	for _, f := range a.changed {
+		fmt.Fprintf(&b, "changed  %s\n", f.name)
+	}
+	fmt.Fprintf(&b, "\n%s\nWith \"make dev\" running, open %s.\n", strings.Join(a.notes, "\n"), a.path)
 	return b.String()
 }

@@ -65,7 +65,7 @@ func (f folder) generate(line string) string {
 	var out strings.Builder
 	synctest.Test(f.t, func(t *testing.T) {
 		time.Sleep(time.Until(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)) + f.age)
-		if err := Run(f.path, os.DirFS(todaysStarter), strings.Fields(line), &out); err != nil {
+		if err := Run(f.path, os.DirFS(filepath.Dir(todaysStarter)), strings.Fields(line), &out); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
 	})
@@ -76,7 +76,7 @@ func (f folder) generate(line string) string {
 func (f folder) refuses(line, want string) {
 	f.t.Helper()
 	before := f.files()
-	if err := Run(f.path, os.DirFS(todaysStarter), strings.Fields(line), io.Discard); err == nil || !strings.Contains(err.Error(), want) {
+	if err := Run(f.path, os.DirFS(filepath.Dir(todaysStarter)), strings.Fields(line), io.Discard); err == nil || !strings.Contains(err.Error(), want) {
 		f.t.Errorf("%s: got %v, want an error with %q", line, err, want)
 	}
 	if !maps.Equal(before, f.files()) {

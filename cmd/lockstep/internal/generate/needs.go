@@ -20,20 +20,21 @@ import (
 // checkStarter returns an error that lists the names that new files use of today's starter, and that the application lacks. To find them,
 // it resolves the files' identifiers twice: as a part of the starter, and as a part of the application.
 func (app *application) checkStarter(today fs.FS, files []file) error {
+	starters, err := starter.LoadSet(today)
+	if err != nil {
+		return err
+	}
 	positions := token.NewFileSet()
-	var code []*ast.File
-	for _, f := range files {
-		if !isSource(f.name) {
-			continue
-		}
-		parsed, err := f.parse(positions)
-		if err != nil {
-			return err
-		}
-		code = append(code, parsed)
+	code, err := parseSources(positions, files)
+	if err != nil {
+		return err
 	}
 	endOfCode := token.Pos(positions.Base()) // what the starter declares has later positions
-	inStarter, err := resolve(positions, today, code, app.module, starter.Module)
+	teams, err := parseSources(positions, app.filesGotFrom(starters.Teams))
+	if err != nil {
+		return err
+	}
+	inStarter, err := resolve(positions, starter.MainFiles(today), slices.Concat(code, teams), app.module, starter.Module)
 	if err != nil {
 		return err
 	}
@@ -59,23 +60,48 @@ func (app *application) checkStarter(today fs.FS, files []file) error {
 		return fmt.Errorf("read the application's code: %w", readErr)
 	}
 	var list strings.Builder
+	advice := app.howToGetTeams(starters.Teams)
 	for _, source := range slices.Sorted(maps.Keys(missing)) {
 		slices.Sort(missing[source])
 		fmt.Fprintf(&list, "  %s: %s\n", source, strings.Join(slices.Compact(missing[source]), ", "))
+		if starters.Teams.Files[source] == nil {
+			advice = app.howToGet(starters.Main)
+		}
 	}
-	return fmt.Errorf("the new code uses these names of the starter, which this application lacks:\n%s%s", &list, app.howToGet(today))
+	return fmt.Errorf("the new code uses these names of the starter, which this application lacks:\n%s%s", &list, advice)
+}
+
+// filesGotFrom returns today's files of teams, if an earlier command has added teams to the application.
+func (app *application) filesGotFrom(teams starter.Starter) []file {
+	if app.lacksTeams() {
+		return nil
+	}
+	var files []file
+	for name, content := range teams.Files {
+		files = append(files, file{name, content})
+	}
+	return files
 }
 
 // howToGet says how the application gets missing parts of today's starter.
-func (app *application) howToGet(today fs.FS) string {
+func (app *application) howToGet(today starter.Starter) string {
 	own, err := starter.Of(os.DirFS(app.folder))
 	if errors.Is(err, starter.ErrUnknown) {
 		return fmt.Sprintf(`"go tool lockstep new %s ../next" creates them, and Lockstep's docs/reference/generate.md has the steps`, app.module)
 	}
-	if latest, err := starter.Load(today); err == nil && own.Revision >= latest.Revision {
+	if own.Revision >= today.Revision {
 		return fmt.Sprintf(`They were deleted or renamed. "go tool lockstep new %s ../next" creates files from which you can copy them`, app.module)
 	}
 	return `The application has an earlier starter. Run "go tool lockstep update" first`
+}
+
+// howToGetTeams says how the application gets missing parts of today's files of teams.
+func (app *application) howToGetTeams(today starter.Starter) string {
+	if own, err := starter.TeamsOf(os.DirFS(app.folder)); err != nil || own.Revision < today.Revision {
+		return `The application has earlier files of teams. Run "go tool lockstep update" first`
+	}
+	return fmt.Sprintf(`They were deleted or renamed. "unzip -p %s files/team.go" prints a file as you got it.`+"\n"+
+		"If you have deleted all files of teams to begin again, delete %[1]s too", starter.TeamsRecordFile)
 }
 
 // resolve returns what each identifier refers to, if code is added to the package main of a module with one of these paths. It reads no
@@ -136,6 +162,22 @@ func (s *sourceImporter) parse(name string) (*ast.File, error) {
 		return nil, err
 	}
 	return file{name, content}.parse(s.positions)
+}
+
+// parseSources returns the syntax of those files that have code that people write.
+func parseSources(positions *token.FileSet, files []file) ([]*ast.File, error) {
+	var code []*ast.File
+	for _, f := range files {
+		if !isSource(f.name) {
+			continue
+		}
+		parsed, err := f.parse(positions)
+		if err != nil {
+			return nil, err
+		}
+		code = append(code, parsed)
+	}
+	return code, nil
 }
 
 // parse returns the syntax of a Go file, or of the code of a template.

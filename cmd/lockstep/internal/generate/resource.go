@@ -18,7 +18,7 @@ type resource struct {
 }
 
 func planResource(app *application, request request) (addition, error) {
-	migrations, err := readMigrations(app.folder)
+	migrations, err := readMigrations(app.folder, app.pending...)
 	if err != nil {
 		return addition{}, err
 	}

@@ -60,7 +60,8 @@ var (
 	parentheses  = regexp.MustCompile(`\([^()]*\)`)
 )
 
-func readMigrations(folder string) (migrations, error) {
+// readMigrations follows the migrations of an application, and then those among the files that are not written yet.
+func readMigrations(folder string, pending ...file) (migrations, error) {
 	folder = filepath.Join(folder, "migrations")
 	entries, err := os.ReadDir(folder)
 	if err != nil {
@@ -81,6 +82,12 @@ func readMigrations(folder string) (migrations, error) {
 			return migrations{}, err
 		}
 		m.tables.apply(string(script))
+	}
+	for _, f := range pending {
+		if f.isMigration() {
+			m.tables.apply(string(f.content))
+			m.last = fmt.Sprint(max(versionOf(m.last), versionOf(filepath.Base(f.name))))
+		}
 	}
 	return m, nil
 }

@@ -6,7 +6,6 @@ import (
 	_ "embed"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"maps"
 	"slices"
@@ -33,7 +32,7 @@ var release05 []byte
 // ErrUnknown means that an application has no record, and is not one of 0.5.
 var ErrUnknown = errors.New("this application has neither the file " + RecordFile + " nor the files of the starter of 0.5")
 
-// Record returns the content of RecordFile. It has no times, so the same update on two branches makes no conflict.
+// Record returns the content of the starter's record. It has no times, so the same update on two branches makes no conflict.
 func (s Starter) Record() ([]byte, error) {
 	manifest, err := json.MarshalIndent(s, "", "\t")
 	if err != nil {
@@ -62,19 +61,25 @@ func (s Starter) Record() ([]byte, error) {
 
 // Of returns the starter that an application has got: that of its record, or else that of 0.5, or else ErrUnknown.
 func Of(application fs.FS) (Starter, error) {
-	record, err := fs.ReadFile(application, RecordFile)
-	if errors.Is(err, fs.ErrNotExist) {
-		if !isOfRelease05(application) {
-			return Starter{}, ErrUnknown
-		}
+	s, err := readRecord(application, RecordFile)
+	switch {
+	case !errors.Is(err, fs.ErrNotExist):
+		return s, err
+	case isOfRelease05(application):
 		return parseRecord(release05)
 	}
+	return Starter{}, ErrUnknown
+}
+
+// readRecord returns fs.ErrNotExist only if the record itself is missing, and not if it lacks an entry.
+func readRecord(application fs.FS, name string) (Starter, error) {
+	record, err := fs.ReadFile(application, name)
 	if err != nil {
 		return Starter{}, err
 	}
 	s, err := parseRecord(record)
 	if err != nil {
-		return Starter{}, fmt.Errorf("%s is damaged, so restore it from the history of Git: %w", RecordFile, err)
+		return Starter{}, errors.New(name + " is damaged, so restore it from the history of Git: " + err.Error())
 	}
 	return s, nil
 }
@@ -82,13 +87,17 @@ func Of(application fs.FS) (Starter, error) {
 // isOfRelease05 reports whether an application has most of some files that no earlier starter had. Its developer may have renamed a few.
 func isOfRelease05(application fs.FS) bool {
 	signs := []string{"asset.go", "feature.go", "link.go", "navigation.go", "session.go", "signin.go", "internal/ui/field.templ"}
+	return countExisting(application, signs) > len(signs)/2
+}
+
+func countExisting(application fs.FS, names []string) int {
 	found := 0
-	for _, name := range signs {
+	for _, name := range names {
 		if _, err := fs.Stat(application, name); err == nil {
 			found++
 		}
 	}
-	return found > len(signs)/2
+	return found
 }
 
 func parseRecord(record []byte) (Starter, error) {

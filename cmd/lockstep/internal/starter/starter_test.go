@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -28,6 +29,29 @@ func load(t *testing.T, checkout string) Starter {
 func folderIn(checkout string) string { return filepath.Join(checkout, "cmd/lockstep/_starter/myapp") }
 
 const checkout = "../../../.."
+
+func loadTeams(t *testing.T) Starter {
+	t.Helper()
+	set, err := LoadSet(os.DirFS(filepath.Dir(folderIn(checkout))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return set.Teams
+}
+
+// withTeams returns the files and repairs of both starters. It fails the test if both have a file of the same name.
+func withTeams(t *testing.T) Starter {
+	t.Helper()
+	all, teams := load(t, checkout), loadTeams(t)
+	for name, content := range teams.Files {
+		if all.Files[name] != nil {
+			t.Errorf("both starters have %s", name)
+		}
+		all.Files[name] = content
+	}
+	all.Repairs = slices.Concat(all.Repairs, teams.Repairs)
+	return all
+}
 
 func TestApplicationOf05GetsTheStarterOfThatRelease(t *testing.T) {
 	release := releasetest.Tree(t, releasetest.Release05)
@@ -67,10 +91,27 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 	}
 }
 
+// teamsRevisions has the digest of each revision of the files of teams, from 1.
+var teamsRevisions = []string{"3a4e32b82fff"}
+
+func TestChangedTeamsHaveANewRevision(t *testing.T) {
+	today := loadTeams(t)
+	got := digest(fmt.Append(nil, today.Files, today.Repairs))
+	if len(teamsRevisions) != teamsRevision || teamsRevisions[teamsRevision-1] != got {
+		t.Errorf("teams have changed: raise teamsRevision, and append %q to teamsRevisions. Does the change belong into teamsRepairs?", got)
+	}
+}
+
+func TestTeamsAreRecognizedWithoutTheirRecord(t *testing.T) {
+	if _, err := TeamsOf(os.DirFS(filepath.Join(folderIn(checkout), "../teams"))); !errors.Is(err, ErrLostTeamsRecord) {
+		t.Errorf("the error is %v", err)
+	}
+}
+
 func TestMigrationsStayAndNewOnesHaveTimes(t *testing.T) {
-	landed := map[string]string{"001_accounts.sql": "09852d8fa5c2", "002_notes.sql": "cbe709b5efe6"}
+	landed := map[string]string{"001_accounts.sql": "09852d8fa5c2", "002_notes.sql": "cbe709b5efe6", "20260101000000_teams.sql": "6849550a3395"}
 	found := map[string]string{}
-	for name, content := range load(t, checkout).Files {
+	for name, content := range withTeams(t).Files {
 		base, isMigration := strings.CutPrefix(name, "migrations/")
 		if !isMigration {
 			continue
@@ -87,7 +128,7 @@ func TestMigrationsStayAndNewOnesHaveTimes(t *testing.T) {
 }
 
 func TestRepairsNameFilesOfTheStarter(t *testing.T) {
-	today := load(t, checkout)
+	today := withTeams(t)
 	for _, repair := range today.Repairs {
 		for _, name := range repair.Files {
 			if today.Files[name] == nil {

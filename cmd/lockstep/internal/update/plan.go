@@ -18,8 +18,8 @@ type plan struct {
 	changes  []change
 	requires []string // arguments for "go get"
 	repairs  []starter.Repair
-	isFirst  bool            // the application has no record yet
-	today    starter.Starter // for the record
+	isFirst  bool   // the application has no record yet
+	parts    []part // for the records
 }
 
 // outcome is the word with which the output names a change.
@@ -50,28 +50,29 @@ type change struct {
 	writes  []file // the file itself, and the code of a template
 }
 
-// planner has the rendered files of both starters.
+// planner has the rendered files of the records and of today's starters.
 type planner struct {
 	app       *application
 	old, next map[string][]byte
 	tracked   map[string]bool
 }
 
-func (app *application) plan(ctx context.Context, old, today starter.Starter) (plan, error) {
+func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
 	tracked, err := app.git.regularFiles(ctx)
 	if err != nil {
 		return plan{}, err
 	}
 	module := app.goMod.Module.Mod.Path
-	pl := planner{app: app, old: old.Render(module), next: today.Render(module), tracked: tracked}
+	pl := planner{app: app, old: map[string][]byte{}, next: map[string][]byte{}, tracked: tracked}
+	p := plan{parts: parts, isFirst: !app.has(starter.RecordFile)}
+	for _, part := range parts {
+		maps.Copy(pl.old, part.old.Render(module))
+		maps.Copy(pl.next, part.today.Render(module))
+		p.requires = append(p.requires, app.newRequirements(part.old, part.today)...)
+		p.repairs = append(p.repairs, part.newRepairs()...)
+	}
 	if err := pl.checkNewNames(); err != nil {
 		return plan{}, err
-	}
-	p := plan{
-		requires: app.newRequirements(old, today),
-		repairs:  today.Repairs[min(len(old.Repairs), len(today.Repairs)):],
-		today:    today,
-		isFirst:  !app.has(starter.RecordFile),
 	}
 	all := maps.Clone(pl.old)
 	maps.Copy(all, pl.next)
@@ -191,14 +192,20 @@ func (c change) write(o outcome, content []byte) change {
 	return c
 }
 
-// files returns all that the plan writes. The record is last, so that a killed command does not leave an application that seems updated.
+// files returns all that the plan writes. The records are last, so that a killed command leaves no application that seems updated.
 func (p plan) files() ([]file, error) {
 	var files []file
 	for _, c := range p.changes {
 		files = append(files, c.writes...)
 	}
-	record, err := p.today.Record()
-	return append(files, file{starter.RecordFile, record}), err
+	for _, part := range p.parts {
+		record, err := part.today.Record()
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, file{part.recordFile, record})
+	}
+	return files, nil
 }
 
 func (p plan) conflicts() []change {

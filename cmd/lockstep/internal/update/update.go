@@ -5,6 +5,7 @@
 //	go tool lockstep update
 //
 // Each file has three versions: the old one in the application's record, the new one in today's starter, and the developer's own.
+// An application with teams has two starters, and the command treats their files as one set (parts.go).
 // The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
 // (merge.go). It then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
 //
@@ -20,6 +21,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/modfile"
@@ -42,7 +44,7 @@ type application struct {
 
 // Run runs the command for the application in a folder. It also returns an error if it has updated the files and the developer has to
 // finish the work.
-func Run(ctx context.Context, folder string, today starter.Starter, args []string, stdout io.Writer) error {
+func Run(ctx context.Context, folder string, today starter.Set, args []string, stdout io.Writer) error {
 	isDryRun, err := parseArguments(args)
 	if errors.Is(err, flag.ErrHelp) {
 		_, err := fmt.Fprintln(stdout, usage)
@@ -55,7 +57,7 @@ func Run(ctx context.Context, folder string, today starter.Starter, args []strin
 	if err != nil {
 		return err
 	}
-	old, err := app.oldStarter(today)
+	parts, err := app.parts(today)
 	if err != nil {
 		return err
 	}
@@ -65,11 +67,11 @@ func Run(ctx context.Context, folder string, today starter.Starter, args []strin
 	if err := app.checkResolved(ctx); err != nil {
 		return err
 	}
-	if old.Equal(today) {
+	if !slices.ContainsFunc(parts, part.hasChanged) {
 		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
 		return err
 	}
-	p, err := app.plan(ctx, old, today)
+	p, err := app.plan(ctx, parts)
 	if err != nil {
 		return err
 	}
@@ -112,19 +114,6 @@ func readApplication(folder string) (*application, error) {
 		return nil, errors.New("go.mod has no line with the module path")
 	}
 	return &application{folder: folder, goMod: goMod, git: repository{folder}}, nil
-}
-
-// oldStarter returns the starter that the application has got, if today's can follow it.
-func (app *application) oldStarter(today starter.Starter) (starter.Starter, error) {
-	old, err := starter.Of(os.DirFS(app.folder))
-	if errors.Is(err, starter.ErrUnknown) {
-		return old, fmt.Errorf("%w: if it comes from an earlier starter, follow Lockstep's docs/reference/upgrading.md", err)
-	}
-	if old.Revision > today.Revision {
-		return old, fmt.Errorf("the application has revision %d of the starter, and would lose repairs with revision %d: upgrade Lockstep first",
-			old.Revision, today.Revision)
-	}
-	return old, err
 }
 
 // checkResolved returns an error if the previous update has left a conflict that is still there.

@@ -40,6 +40,7 @@ func starterOf(files texts) starter.Starter {
 type project struct {
 	t      *testing.T
 	folder string
+	teams  starter.Starter // those of the installed Lockstep
 }
 
 const module = "example.org/shop"
@@ -47,7 +48,7 @@ const module = "example.org/shop"
 // newProject commits an application of a starter with the developer's own files.
 func newProject(t *testing.T, old starter.Starter, own texts) project {
 	t.Parallel()
-	p := project{t, filepath.Join(t.TempDir(), "web app")}
+	p := project{t: t, folder: filepath.Join(t.TempDir(), "web app")}
 	record, err := old.Record()
 	must(t, err)
 	files := texts{"go.mod": "module " + module + "\n\ngo 1.26.0\n", starter.RecordFile: string(record)}
@@ -110,7 +111,7 @@ func (p project) files() texts {
 func (p project) update(today starter.Starter, args string, wants ...string) string {
 	p.t.Helper()
 	var out strings.Builder
-	if err := Run(p.t.Context(), p.folder, today, strings.Fields(args), &out); err != nil {
+	if err := Run(p.t.Context(), p.folder, starter.Set{Main: today, Teams: p.teams}, strings.Fields(args), &out); err != nil {
 		out.WriteString("FAILED: " + err.Error())
 	} else {
 		out.WriteString("OK")
@@ -356,6 +357,8 @@ func TestRecordSurvivesTheRulesOfTheRepository(t *testing.T) {
 	attributes, err := fs.ReadFile(todaysFiles, ".lockstep/.gitattributes")
 	must(t, err)
 	today := starterOf(texts{".lockstep/.gitattributes": string(attributes), "ten_": plain}) // the length of "files/ten_" is a line feed
+	p.addTeams(nil)
+	p.teams.Files["also"] = []byte(plain)
 	p.update(today, "", "OK")
 	p.commit()
 	p.write(texts{".lockstep": ""})
@@ -372,7 +375,7 @@ func TestGeneratedCodeWithTheNameOfAnExampleIsNotTouched(t *testing.T) {
 	}
 	p := newProject(t, today, own)
 	for _, line := range []string{"notes text:string", "--actor --shared chat"} {
-		must(t, generate.Run(p.folder, todaysFiles, strings.Fields(line), io.Discard))
+		must(t, generate.Run(p.folder, os.DirFS("../../_starter"), strings.Fields(line), io.Discard))
 	}
 	p.commit()
 	today.Revision++

@@ -1,0 +1,122 @@
+package generate
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+	"github.com/lockstep-go/lockstep/internal/releasetest"
+)
+
+const firstOfATeam = "--team customers name:string"
+
+func wantParts(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%q is not in:\n%s", part, text)
+		}
+	}
+}
+
+func TestOnlyTheFirstFeatureOfATeamAddsTeams(t *testing.T) {
+	for line, lineEnd := range map[string]string{firstOfATeam + " user:references": "\n", "--team --actor customer": "\r\n"} {
+		f := newFolder(t)
+		for _, name := range []string{"app.go", "chat.go"} {
+			f.write(name, strings.ReplaceAll(f.files()[name], "\n", lineEnd))
+		}
+		before := f.files()
+		wantParts(t, f.generate(line), "created  team.go", "changed  chat.go", "start page leads to a team", "All users share the example chat")
+
+		list := func(names string) string { return strings.ReplaceAll(names, " ", "Feature(),"+lineEnd+"\t\t") }
+		before["app.go"] = strings.Replace(before["app.go"], list("chat note"), list("team chat note membership customer"), 1)
+		before["chat.go"] = strings.Replace(before["chat.go"], `chatPath = "/"`, `chatPath = "/chat"`, 1)
+		after := f.files()
+		for name, want := range before {
+			if after[name] != want {
+				t.Errorf("%s is:\n%s", name, after[name])
+			}
+		}
+		for name := range after {
+			if stem, isTemplate := strings.CutSuffix(name, ".templ"); isTemplate && after[stem+"_templ.go"] == "" {
+				t.Errorf("%s has no code", name)
+			}
+		}
+		second := f.generate("--team offers name:string")
+		must(t, os.Remove(filepath.Join(f.path, starter.TeamsRecordFile)))
+		if later := second + f.generate("--team bills name:string"); strings.Contains(later, "created  team.go") {
+			t.Errorf("the later commands print:\n%s", later)
+		}
+	}
+}
+
+func TestStartPageStaysWithAnotherFeatureThanTheChat(t *testing.T) {
+	for code, want := range map[string]string{
+		`func f() { r.Get("/", h) }`:                                          "home.go keeps the start page",
+		`const homePath = "/"; func f() { r.Get(homePath, h) }`:               "home.go keeps the start page",
+		`func f() { r.Route("/home", func(r chi.Router) { r.Get("/", h) }) }`: "start page leads to a team",
+	} {
+		f := newFolder(t)
+		for _, name := range strings.Fields("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
+			must(t, os.Remove(filepath.Join(f.path, name)))
+		}
+		f.write("home.go", "package main\n"+code)
+		if out := f.generate(firstOfATeam); !strings.Contains(out, want) || strings.Contains(out, "chat") {
+			t.Errorf("with %s, the output is:\n%s", code, out)
+		}
+	}
+}
+
+func TestCollisionWithTeamsIsNamedAndChangesNothing(t *testing.T) {
+	for _, c := range []struct{ file, content, want string }{
+		{"team.go", "package main", "the file team.go"},
+		{"mine.go", "package main\nfunc isMember() {}", "the identifier isMember, in mine.go"},
+		{"mine.go", `package main; func f() { r.Get("/teams/{id}/memberships", h) }`, `the route GET "/teams/{id}/memberships", in mine.go`},
+		{"mine.go", `package main; func f() { r.Get("/chat", h) }`, "/chat, which mine.go already has"},
+		{"migrations/003_mine.sql", "CREATE TABLE invitations (id text);", "the table invitations"},
+		{"chat.go.new", "left by an editor", "chat.go.new"},
+	} {
+		f := newFolder(t)
+		f.write(c.file, c.content)
+		f.refuses(firstOfATeam, c.want)
+	}
+	f := newFolder(t)
+	f.refuses("--team customers name:strnig", "write name:string")
+	f.refuses("--team memberships name:string", "the table memberships")
+	f.refuses("--team --actor team", "of their own: choose another name")
+
+	f.generate("products name:string")
+	f.write("migrate.go", strings.Replace(f.files()["migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
+	f.refuses(firstOfATeam, "would refuse after its migration 21000101000000")
+}
+
+func TestTeamsAskForAnUpdateOfWhatLacksAName(t *testing.T) {
+	old := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
+	old.refuses("--team --actor board", `earlier starter. Run "go tool lockstep update"`)
+
+	f := newFolder(t)
+	f.generate(firstOfATeam)
+	f.write("team.go", strings.ReplaceAll(f.files()["team.go"], "teamOf", "other"))
+	f.refuses("--team offers name:string", "team.go: teamOf\nThey were deleted or renamed")
+	earlier, err := starter.Starter{Files: map[string][]byte{"team.go": nil}}.Record()
+	must(t, err)
+	f.write(starter.TeamsRecordFile, string(earlier))
+	f.refuses("--team offers name:string", `earlier files of teams. Run "go tool lockstep update"`)
+}
+
+func TestFeatureIsPutFirstInAnyList(t *testing.T) {
+	const start = "package main\nfunc features() []feature { return []feature"
+	for list, want := range map[string]string{
+		"{}":                              "{b()}",
+		"{a()}":                           "{b(), a()}",
+		"{b(), a()}":                      "{b(), a()}",
+		"{ // x\n\t\t// y\n\t\ta(),\n\t}": "{ // x\n\t\tb(),\n\t\t// y\n\t\ta(),\n\t}",
+	} {
+		got, err := featureList{"app.go", []byte(start + list + "}")}.withFirst("b")
+		if err != nil || string(got.content) != start+want+"}" {
+			t.Errorf("%s becomes %s, %v", list, got.content, err)
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package starter
+
+import (
+	"errors"
+	"io/fs"
+)
+
+// Teams are a second starter, which the first "lockstep generate --team" adds to the main one. They have their own record, revision and
+// repairs. So one branch can add them while another updates, and the next update after the merge brings what the teams have missed.
+
+// TeamsRecordFile is to the files of teams what RecordFile is to those of the main starter.
+const TeamsRecordFile = ".lockstep/teams"
+
+// teamsRevision orders the versions of the files of teams. A test says when to raise it.
+const teamsRevision = 1
+
+// teamsRepairs only grows at its end, as repairs does.
+var teamsRepairs = []Repair{}
+
+// signsOfTeams are files that an application has together only if it has got them from Lockstep.
+var signsOfTeams = []string{"team.go", "migrations/20260101000000_teams.sql"}
+
+// The errors of TeamsOf.
+var (
+	ErrNoTeams         = errors.New("this application has no teams")
+	ErrLostTeamsRecord = errors.New("this application has the files of teams, but not their record " + TeamsRecordFile)
+)
+
+// Set has the starters of one version of Lockstep. No path is in both.
+type Set struct {
+	Main  Starter
+	Teams Starter // it imports only modules that Main requires
+}
+
+// LoadSet returns today's starters from the folder _starter.
+func LoadSet(folder fs.FS) (Set, error) {
+	main, err := Load(MainFiles(folder))
+	if err != nil {
+		return Set{}, err
+	}
+	files, _ := fs.Sub(folder, "teams") // it fails only for a malformed path
+	contents, err := readFiles(files)
+	return Set{Main: main, Teams: Starter{Revision: teamsRevision, Files: contents, Repairs: teamsRepairs}}, err
+}
+
+// MainFiles returns the part of the folder _starter that "lockstep new" copies.
+func MainFiles(folder fs.FS) fs.FS {
+	files, _ := fs.Sub(folder, Name) // it fails only for a malformed path
+	return files
+}
+
+// TeamsOf returns the files of teams as an application has got them. Without a record, it returns ErrNoTeams or ErrLostTeamsRecord.
+func TeamsOf(application fs.FS) (Starter, error) {
+	s, err := readRecord(application, TeamsRecordFile)
+	switch {
+	case !errors.Is(err, fs.ErrNotExist):
+		return s, err
+	case countExisting(application, signsOfTeams) == len(signsOfTeams):
+		return Starter{}, ErrLostTeamsRecord
+	}
+	return Starter{}, ErrNoTeams
+}
