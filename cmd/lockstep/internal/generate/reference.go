@@ -107,7 +107,9 @@ func (t target) shown() column { return t.label[len(t.label)-1] }
 func (t target) Label(prefix string) string {
 	if next := t.label[0]; next.refersTo != "" {
 		inner := target{Table: name(next.refersTo), label: t.label[1:]}
-		return fmt.Sprintf("(SELECT %s FROM %s WHERE id = %s%s)", inner.Label(""), inner.Table, cmp.Or(prefix, string(t.Table)+"."), next.name)
+		outer := cmp.Or(prefix, string(t.Table)+".")
+		condition := "id = " + outer + next.name + textIf(next.hasTeamKey, " AND team_id = "+outer+"team_id")
+		return fmt.Sprintf("(SELECT %s FROM %s WHERE %s)", inner.Label(""), inner.Table, condition)
 	}
 	if _, isKnown := t.shown().kind(); isKnown || t.shown().isText() {
 		return prefix + t.shown().name
@@ -124,8 +126,10 @@ func (t target) Reads() []string {
 	return tables
 }
 
-// Reads and TeamReads divide the target's Reads, as the fields of table.Source do.
+// Reads returns those of the target's Reads that belong to no team.
 func (f *field) Reads() []string { return slices.DeleteFunc(f.Target.Reads(), f.of.tables.isPerTeam) }
+
+// TeamReads returns those of the target's Reads that belong to teams.
 func (f *field) TeamReads() []string {
 	return slices.DeleteFunc(f.Target.Reads(), func(table string) bool { return !f.of.tables.isPerTeam(table) })
 }

@@ -40,10 +40,12 @@ func (a access) Scope() *scope {
 // Route returns the router's pattern for the path of a feature.
 func (a access) Route(path string) string { return textIf(a.IsTeam, teamRoutes) + path }
 
-// AdasPath and BensPath return the address at which a user of the generated tests finds their own data.
+// AdasPath returns the address at which the user ada of the generated tests finds her data.
 func (a access) AdasPath(path string) string {
 	return textIf(a.IsTeam, "/teams/"+adasParent.team) + path
 }
+
+// BensPath is AdasPath for the user ben.
 func (a access) BensPath(path string) string {
 	return textIf(a.IsTeam, "/teams/"+bensParent.team) + path
 }
@@ -59,7 +61,7 @@ func (a access) wayTo(path string, feature name) string {
 // hasTeams reports whether the application has the starter's teams, and not only a table of that name. Their code counts even without
 // their record, because a team's table must never pass for a shared one.
 func (app *application) hasTeams() bool {
-	return app.claims[identifier("TeamID")] != "" && app.claims[identifier("forMembers")] != ""
+	return !app.lacksTeams() || app.claims[identifier("TeamID")] != "" && app.claims[identifier("forMembers")] != ""
 }
 
 // checkTeamPage returns an error if a request adds a page to teams, and the application has a route at or below it.

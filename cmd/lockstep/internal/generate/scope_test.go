@@ -76,6 +76,6 @@ func TestLabelFollowsOnlyReferencesThatStayInTheTeam(t *testing.T) {
 		CREATE TABLE loose (id text, team_id text, client_id text REFERENCES clients, code text, CONSTRAINT k UNIQUE("id", "team_id"));
 		CREATE TABLE public (id text, firm text REFERENCES teams, client_id text REFERENCES clients, code text);`)
 	f.generate("--team calls deal:references a:references:loose b:references:public")
-	f.has("calls.go", `(SELECT name FROM clients WHERE id = deals.client_id)", TeamReads: []string{"clients"}`, `Key("clients", "team_id")`,
+	f.has("calls.go", `id = deals.client_id AND team_id = deals.team_id)", TeamReads: []string{"clients"}`, `Key("clients", "team_id")`,
 		`{Table: "loose", Label: "code"}`, `{Table: "public", Label: "code"}`)
 }
