@@ -43,7 +43,8 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	}
 	must(t, os.CopyFS(s.dir, os.DirFS("_starter/generated")))
 
-	s.run("git init -q && git add . && go tool templ fmt *.templ && make generate && gofmt -w . && git diff --exit-code")
+	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q notes.templ internal") // the generator writes neither
+	s.run("make generate && gofmt -w . && git diff --exit-code")
 	tests := "bin/tests -test.v -test.skip '^(" + strings.Join(starterTests, "|") + ")$'"
 	s.runWithoutSkips("go test -c -o bin/tests && " + tests)
 	t.Run("PostgreSQL", func(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestDealKeepsASellerWhoHasLeft(t *testing.T) {
@@ -84,6 +85,21 @@ func TestRowsThatReferToEachOtherAreDeletedOnlyWithTheirTeam(t *testing.T) {
 	s.exec(`DELETE FROM teams WHERE id = 'acme'`)
 	left := [4]int{s.count("clients"), s.count("deals"), s.count("stages"), s.count("fees")}
 	want(t, "clients, deals, stages and fees", left, [4]int{0, 1, 0, 2})
+}
+
+func TestScoreboardEndsWithItsTeam(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	s.join("ada", "acme", "owner")
+	want(t, "message", s.post(ada, "/teams/acme/scoreboard", `{"amount": 7}`), http.StatusOK)
+	want(t, "deletion", s.post(ada, "/teams/acme/memberships/delete", `{"confirmation": "acme"}`), http.StatusOK)
+
+	s.join("ada", "acme", "owner") // only a test can use the id again
+	for start := time.Now(); ada.Load("/teams/acme/scoreboard").Text("main output") != "0"; time.Sleep(20 * time.Millisecond) {
+		if time.Since(start) > time.Minute {
+			t.Fatal("the actor still has its total")
+		}
+	}
 }
 
 func TestEachQueryOfATeamFollowsItsMembersAndHasKeys(t *testing.T) {
