@@ -23,7 +23,6 @@ import (
 type TeamViewer struct {
 	UserID string `json:"user_id"`
 	Email  string `json:"email"`
-	NoRow  string `json:"id"` // always ""
 }
 
 func teamViewerOf(ctx context.Context) TeamViewer {
@@ -46,10 +45,8 @@ func (in TeamName) Validate(p *actors.Problems) {
 }
 
 var (
-	// The keys of teams and users match no row, so that a stranger's new team or account does not read the lists of all users again.
-	// A name from renameTeam appears at once, and one from another program within a minute.
 	TeamsOfUser = livequery.New("teams_of_user", listTeams, "memberships", "invitations", "teams", "users").
-			Key("memberships", "user_id").Key("invitations", "email").Key("teams", "id").Key("users", "id")
+			Key("memberships", "user_id").Key("invitations", "email")
 
 	AddTeam = views.DefineForm[TeamName]("add_team")
 )

@@ -26,19 +26,11 @@ var (
 )
 
 func renameTeam(r *http.Request, tx *sql.Tx, in TeamName) error {
-	ctx := r.Context()
 	team, err := lockTeamAsOwner(r, tx)
 	if err != nil {
 		return err
 	}
-	if _, err := tx.ExecContext(ctx, `UPDATE teams SET name = $2 WHERE id = $1`, team.ID, value.Line(in.Name)); err != nil {
-		return err
-	}
-	// TeamsOfUser follows only a user's own rows, so these statements count as changes of them.
-	if _, err := tx.ExecContext(ctx, `UPDATE memberships SET created = created WHERE team_id = $1`, team.ID); err != nil {
-		return err
-	}
-	_, err = tx.ExecContext(ctx, `UPDATE invitations SET expires = expires WHERE team_id = $1`, team.ID)
+	_, err = tx.ExecContext(r.Context(), `UPDATE teams SET name = $2 WHERE id = $1`, team.ID, value.Line(in.Name))
 	return err
 }
 

@@ -61,10 +61,8 @@ func (in MembershipRole) Validate(p *actors.Problems) {
 }
 
 var (
-	// The key of users matches no row, so that a registration does not read the lists of all teams again. If you let users change their
-	// name, the new one appears within a minute.
 	Memberships = forMembers(livequery.New("memberships", listMemberships, "memberships", "invitations", "teams", "users").
-			Key("invitations", "team_id").Key("teams", "id").Key("users", "id"))
+			Key("invitations", "team_id").Key("teams", "id"))
 
 	ChangeMembership = views.DefineForm[MembershipRole]("change_membership")
 	RemoveMembership = views.DefineForm[MembershipKey]("remove_membership")

@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/livequery"
-
-	"example.com/myapp/internal/ui"
 )
 
 // ShownTeam is the name in the switcher. Each page of a team has it, and assets/app.css hides the page if its rule refuses.
@@ -43,24 +41,14 @@ func teamSections(ctx context.Context, team TeamID) []string {
 	return pages
 }
 
-// TeamPosition is where the user is, without ids and filters, which mean nothing in another team.
-type TeamPosition struct {
-	Team    TeamID `json:"team_id"`
-	Section string `json:"section"` // one of teamSections, or ""
-}
-
-func teamPositionOf(ctx context.Context, team TeamID) TeamPosition {
+// currentTeamSection returns the one of teamSections in which the user is, or "". It has no ids and filters, so it fits any team.
+func currentTeamSection(ctx context.Context, team TeamID) string {
 	for _, page := range teamSections(ctx, team) {
 		if navigationOf(ctx).isAt(menuItem{path: team.path(page)}) {
-			return TeamPosition{Team: team, Section: page}
+			return page
 		}
 	}
-	return TeamPosition{Team: team}
-}
-
-// switchTo leads through openTeam, because the user may have no right to the same section in the other team.
-func (p TeamPosition) switchTo(other TeamID) ui.Link {
-	return ui.Link(other.path("")).With("section", p.Section)
+	return ""
 }
 
 // openTeam leads to the section that the switcher asks for, or else to the first one. The members come last.

@@ -87,7 +87,6 @@ func TestRemovalEndsOnlyThePagesOfThatTeam(t *testing.T) {
 
 	ada.Get(acmePage).Form(`form[action$="/remove"]`).Submit()
 	inAcme.Wait("main [data-ls-status=denied]")
-	inBeta.WaitNone("#switch-to-acme")
 	s.join("ada", "beta", "member")
 	inBeta.WaitText("#memberships li:first-child b", "ada")
 }

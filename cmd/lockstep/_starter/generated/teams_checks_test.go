@@ -1,0 +1,188 @@
+package main
+
+import (
+	"database/sql"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+// keyOfUser returns the field of a JSON object that names a user in the forms of the page Members.
+func (s site) keyOfUser(name string) string {
+	var id string
+	must(s.t, s.db.QueryRow(`SELECT id FROM users WHERE name = $1`, name).Scan(&id))
+	return fmt.Sprintf(`"user_id": %q`, id)
+}
+
+func TestTeamKeepsAnOwnerIfTwoActAtOnce(t *testing.T) {
+	s, ada, ben := openTeamSite(t)
+	forms := map[string]string{"/leave": `{}`, "/remove": `{OTHER}`, "/role": `{OTHER, "role": "member"}`}
+	for range 3 {
+		for hers := range forms {
+			for his := range forms {
+				s.join("ada", "acme", "owner")
+				s.join("ben", "acme", "owner")
+				var both sync.WaitGroup
+				send := func(browser *webtest.Visitor, form, other string) {
+					status := s.post(browser, acmePage+form, strings.Replace(forms[form], "OTHER", s.keyOfUser(other), 1))
+					want(t, form+" fails", status >= 500, false)
+				}
+				both.Go(func() { send(ada, hers, "ben") })
+				both.Go(func() { send(ben, his, "ada") })
+				both.Wait()
+				want(t, "owners after "+hers+" and "+his, s.count(`memberships WHERE role = 'owner'`), 1)
+			}
+		}
+	}
+}
+
+func TestTeamOwnerWhoIsDemotedAfterTheRuleChangesNothing(t *testing.T) {
+	s, _, _ := openTeamSite(t)
+	var ben User
+	must(t, s.db.QueryRow(`SELECT id FROM users WHERE name = 'ben'`).Scan(&ben.ID))
+	ctx := s.withTeamAccess(withUser(t.Context(), ben), Team{ID: "acme", Name: "acme", Role: "owner"})
+	r := new(http.Request).WithContext(ctx)
+	for name, action := range map[string]func(*sql.Tx) error{
+		"invite":   func(tx *sql.Tx) error { return s.addInvitation(r, tx, Invitation{"cy@example.com"}) },
+		"withdraw": func(tx *sql.Tx) error { return withdrawInvitation(r, tx, Invitation{"cy@example.com"}) },
+		"promote":  func(tx *sql.Tx) error { return s.changeMembership(r, tx, MembershipRole{ben.ID, "owner"}) },
+		"remove":   func(tx *sql.Tx) error { return s.removeMembership(r, tx, MembershipKey{ben.ID}) },
+		"rename":   func(tx *sql.Tx) error { return renameTeam(r, tx, TeamName{"Mine"}) },
+		"delete":   func(tx *sql.Tx) error { return s.deleteTeam(r, tx, TeamDeletion{"acme"}) },
+	} {
+		want(t, name+" is refused", errors.Is(s.db.transact(ctx, action), errNotTeamOwner), true)
+	}
+}
+
+func TestTeamInvitationEnds(t *testing.T) {
+	s, ada, ben := openTeamSite(t)
+	cy := s.user("cy")
+	const invitation = `{"email": "cy@example.com"}`
+	remove := func(name string) { s.post(ada, acmePage+"/remove", "{"+s.keyOfUser(name)+"}") }
+	for reason, end := range map[string]func(){
+		"withdrawn":             func() { s.post(ada, acmePage+"/withdraw", invitation) },
+		"declined":              func() { s.post(cy, "/teams/acme/invitation/decline", `{}`) },
+		"expired":               func() { s.exec(`UPDATE invitations SET expires = 1`) },
+		"sender demoted":        func() { s.post(ada, acmePage+"/role", "{"+s.keyOfUser("ben")+`, "role": "member"}`) },
+		"sender removed by SQL": func() { s.exec(`DELETE FROM memberships WHERE user_id IN (SELECT sender_id FROM invitations)`) },
+		"accepted and removed":  func() { s.post(cy, "/teams/acme/invitation/accept", `{}`); remove("cy") },
+		"added and removed":     func() { s.join("cy", "acme", "member"); remove("cy") },
+	} {
+		s.join("ben", "acme", "owner")
+		list := cy.Get("/teams")
+		want(t, "invite", s.post(ben, acmePage, invitation), http.StatusOK)
+		list.Wait("#invitations")
+		end()
+		list.WaitNone("#invitations")
+		list.Close()
+		want(t, reason, s.post(cy, "/teams/acme/invitation/accept", `{}`), http.StatusNotFound)
+	}
+
+	s.post(ada, acmePage, invitation)
+	s.exec(`UPDATE invitations SET expires = 1`)
+	s.post(ada, acmePage, `{"email": "di@example.com"}`)
+	must(t, s.deleteExpiredInvitations(t.Context(), actors.JobCall[actors.None]{}))
+	want(t, "invitations after the cleanup", s.count("invitations"), 1)
+}
+
+func TestTeamInvitationCannotBeAbused(t *testing.T) {
+	s, ada, ben := openTeamSite(t)
+	cy := s.user("cy")
+	want(t, "invite a member", s.post(ada, acmePage, `{"email": "BEN@example.com"}`), http.StatusUnprocessableEntity)
+	s.post(ada, acmePage+"/rename", `{"name": "A\".\r\n\r\nPay here"}`)
+	for range 10 {
+		want(t, "invite", s.post(ada, acmePage, `{"email": "cy@example.com"}`), http.StatusOK)
+	}
+	want(t, "once more", s.post(ada, acmePage, `{"email": "cy@example.com"}`), http.StatusTooManyRequests)
+	want(t, "the name is quoted", strings.Contains(s.nextMail().body, `team "A\". Pay here".`), true)
+	want(t, "a member sees it", strings.Contains(s.download(ben, acmePage), "cy@example.com"), false)
+
+	s.join("cy", "acme", "owner")
+	want(t, "accept", s.post(cy, "/teams/acme/invitation/accept", `{}`), http.StatusOK)
+	want(t, "owners", s.count(`memberships WHERE role = 'owner'`), 2)
+}
+
+func TestTeamIDsThatAreForgedFindNothing(t *testing.T) {
+	s, ada, _ := openTeamSite(t)
+	s.user("eve")
+	s.join("eve", "beta", "owner")
+	for _, id := range []TeamID{"beta", "ACME", "acme%20", "acme%00", "%FF", "a%2Fb", "'", TeamID(strings.Repeat("a", 3000))} {
+		want(t, id.path(""), s.get(ada, id.path(membershipsPath)).StatusCode, http.StatusNotFound)
+		for _, form := range []string{"/invitation/accept", "/invitation/decline", "/memberships/leave"} {
+			want(t, id.path(form), s.post(ada, id.path(form), `{}`), http.StatusNotFound)
+		}
+	}
+	for _, key := range []string{s.keyOfUser("eve"), `"user_id": "\u0000"`, `"user_id": ""`} {
+		want(t, "remove "+key, s.post(ada, acmePage+"/remove", "{"+key+"}"), http.StatusNotFound)
+		want(t, "promote "+key, s.post(ada, acmePage+"/role", "{"+key+`, "role": "owner"}`), http.StatusNotFound)
+	}
+}
+
+func TestTeamRuleNeedsNoSecondConnectionAndSurvivesAnOutage(t *testing.T) {
+	s, ada, _ := openTeamSite(t)
+	s.db.SetMaxOpenConns(1)
+	ctx := s.withTeamAccess(t.Context(), Team{ID: "acme", Role: "owner"})
+	must(t, s.db.transact(ctx, func(*sql.Tx) error { return isTeamOwner(ctx, "acme") }))
+
+	s.exec(`ALTER TABLE memberships RENAME COLUMN role TO missing`)
+	want(t, "the rule is undecided", errors.Is(isMember(ctx, "beta"), actors.ErrUndecided), true)
+	want(t, "page", s.get(ada, acmePage).StatusCode, http.StatusServiceUnavailable)
+}
+
+func TestTeamIsReachedFromTheStartPageAndTheSwitcher(t *testing.T) {
+	s, ada, ben := openTeamSite(t)
+	want(t, "with one team", ada.Load("/").URL(), "/teams/acme/clients")
+	s.join("ben", "beta", "owner")
+	want(t, "with two teams", ben.Load("/").Text("h1"), "Teams")
+	s.post(ben, "/teams/beta/memberships", `{"email": "ada@example.com"}`)
+	want(t, "with an invitation", ada.Load("/").Text("#invitations b"), "beta")
+
+	page := ben.Load("/teams/acme/deals?q=secret&new=1")
+	page.Goto(page.Find("#switch-to-beta")[0].Attr("href"))
+	want(t, "after a switch", page.URL(), "/teams/beta/deals")
+	want(t, "current items of the menu", len(page.Find("#menu [aria-current]")), 1)
+	want(t, "unknown section", ben.Load("/teams/beta?section=/../../ops").URL(), "/teams/beta/clients")
+}
+
+func TestTeamPageWithOnlyAnActorEndsAfterARemovalBySQL(t *testing.T) {
+	s, _, ben := openTeamSite(t)
+	pages := []*webtest.Page{ben.Get("/teams/acme/scoreboard"), ben.Get("/teams/acme/scoreboard", webtest.LongPolling())}
+	s.exec(`DELETE FROM memberships WHERE role = 'member'`)
+	for _, page := range pages {
+		page.Wait(".team-switcher > [data-ls-status=denied]")
+	}
+}
+
+func TestTeamIsDeletedWithItsRowsAndActors(t *testing.T) {
+	s, ada, ben := openTeamSite(t)
+	s.join("ada", "beta", "owner")
+	s.exec(`INSERT INTO clients (id, team_id, created, name) SELECT id, id, 1, 'Client' FROM teams`)
+	s.exec(`INSERT INTO deals (id, team_id, created, title, client_id) SELECT id, id, 1, 'Deal', id FROM teams`)
+	for _, team := range []TeamID{"acme", "beta"} {
+		want(t, "add", s.post(ada, team.path("/scoreboard"), `{"amount": 7}`), http.StatusOK)
+	}
+	total := func(team string) int64 {
+		state, err := Scoreboards.Ref(team).Snapshot(s.withTeamAccess(t.Context(), Team{ID: TeamID(team)}), s.rt)
+		must(t, err)
+		return state.Total
+	}
+	page := ben.Get("/teams/acme/scoreboard")
+
+	want(t, "delete", s.post(ada, acmePage+"/delete", `{"confirmation": " acme "}`), http.StatusOK)
+	page.Wait("main [data-ls-status=denied]")
+	for _, name := range []string{"teams", "memberships", "clients", "deals"} {
+		want(t, name, s.count(name), 1)
+	}
+	for deadline := time.Now().Add(time.Minute); total("acme") != 0 && time.Now().Before(deadline); {
+		time.Sleep(20 * time.Millisecond)
+	}
+	want(t, "total of the deleted team", total("acme"), 0)
+	want(t, "total of the other team", total("beta"), 7)
+}
