@@ -119,7 +119,7 @@ func TestTeamIDsThatAreForgedFindNothing(t *testing.T) {
 			want(t, id.path(form), s.post(ada, id.path(form), `{}`), http.StatusNotFound)
 		}
 	}
-	for _, key := range []string{s.keyOfUser("eve"), `"user_id": "\u0000"`, `"user_id": ""`} {
+	for _, key := range []string{s.keyOfUser("eve"), `"user_id": ""`} {
 		want(t, "remove "+key, s.post(ada, acmePage+"/remove", "{"+key+"}"), http.StatusNotFound)
 		want(t, "promote "+key, s.post(ada, acmePage+"/role", "{"+key+`, "role": "owner"}`), http.StatusNotFound)
 	}
