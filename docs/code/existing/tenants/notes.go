@@ -2,9 +2,12 @@ package tenants
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 
+	"github.com/a-h/templ"
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
@@ -17,19 +20,19 @@ type Note struct {
 	Body string `json:"body"`
 }
 
-// The live query, the form, and who may use them.
-var (
-	Notes   = livequery.New("notes", listNotes, "notes").Key("notes", "tenant_id")
-	AddNote = views.DefineForm[Note]("add_note")
-	Policy  = actors.Rules(Notes.Readers(isMember), web.Senders(AddNote, hasTenant))
-)
+// Notes has the notes of one tenant.
+var Notes = livequery.New("notes", listNotes, "notes").Key("notes", "tenant_id").
+	RuleReads("memberships").Key("memberships", "tenant_id")
 
-func isMember(ctx context.Context, tenant int64) error {
-	return actors.AllowIf(tenant != 0 && tenant == tenantOf(ctx))
-}
+// AddNote is the form that adds a note.
+var AddNote = views.DefineForm[Note]("add_note")
 
-func hasTenant(r *http.Request, _ Note) error {
-	return actors.AllowIf(tenantOf(r.Context()) != 0)
+// Policy lets the members of a tenant read and add its notes.
+func Policy(pool *pgxpool.Pool) actors.Policy {
+	return actors.Rules(
+		Notes.Readers(func(ctx context.Context, tenant int64) error { return isMember(ctx, pool, tenant) }),
+		web.Senders(AddNote, func(r *http.Request, _ Note) error { return isMember(r.Context(), pool, tenantOf(r)) }),
+	)
 }
 
 func listNotes(ctx context.Context, tx pgx.Tx, tenant int64) ([]string, error) {
@@ -44,7 +47,7 @@ func listNotes(ctx context.Context, tx pgx.Tx, tenant int64) ([]string, error) {
 }
 
 func insertNote(r *http.Request, tx pgx.Tx, in Note) error {
-	if err := becomeTenant(r.Context(), tx, tenantOf(r.Context())); err != nil {
+	if err := becomeTenant(r.Context(), tx, tenantOf(r)); err != nil {
 		return err
 	}
 	_, err := tx.Exec(r.Context(), "INSERT INTO notes (body) VALUES ($1)", in.Body)
@@ -55,7 +58,15 @@ func insertNote(r *http.Request, tx pgx.Tx, in Note) error {
 func Routes(live *web.Live) *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
-	mux.Handle("GET /{$}", live.Page(web.Show(notesPage)))
-	mux.Handle("POST /notes", web.WriteCommand(live, AddNote, insertNote, web.Answer{Stay: true, Again: web.Show(notesPage)}))
+	mux.Handle("GET /tenants/{tenant}/notes", live.Page(showNotes))
+	mux.Handle("POST /tenants/{tenant}/notes", web.WriteCommand(live, AddNote, insertNote, web.Answer{Stay: true, Again: showNotes}))
 	return mux
+}
+
+func showNotes(r *http.Request) (templ.Component, error) {
+	return notesPage(tenantOf(r)), nil
+}
+
+func notesPath(tenant int64) string {
+	return fmt.Sprintf("/tenants/%d/notes", tenant)
 }

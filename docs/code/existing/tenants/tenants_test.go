@@ -2,13 +2,13 @@ package tenants
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -50,8 +50,9 @@ func createDatabase(t *testing.T) *pgxpool.Config {
 	must(t, err)
 	owner := fmt.Sprint("lockstep_", time.Now().UnixNano())
 	tenantRole = owner + "_tenant"
-	_, err = admin.Exec(t.Context(), fmt.Sprintf("CREATE ROLE %[1]s; GRANT ALL ON SCHEMA public TO %[1]s; %[2]s; ALTER TABLE notes OWNER TO %[1]s",
-		owner, strings.ReplaceAll(string(schema), "app_tenant", tenantRole)))
+	const create = `CREATE ROLE %[1]s; GRANT ALL ON SCHEMA public TO %[1]s; %[2]s;
+		ALTER TABLE notes OWNER TO %[1]s; ALTER TABLE memberships OWNER TO %[1]s`
+	_, err = admin.Exec(t.Context(), fmt.Sprintf(create, owner, strings.ReplaceAll(string(schema), "app_tenant", tenantRole)))
 	must(t, err)
 	t.Cleanup(func() {
 		_, err := admin.Exec(context.Background(), fmt.Sprintf("DROP OWNED BY %[1]s, %[2]s; DROP ROLE %[1]s, %[2]s", owner, tenantRole))
@@ -63,7 +64,7 @@ func createDatabase(t *testing.T) *pgxpool.Config {
 	return cfg
 }
 
-func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy actors.Policy) *app {
+func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy func(*pgxpool.Pool) actors.Policy) *app {
 	pool, err := pgxpool.NewWithConfig(t.Context(), cfg)
 	must(t, err)
 	t.Cleanup(pool.Close)
@@ -74,7 +75,7 @@ func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy actor
 	must(t, err)
 	t.Cleanup(func() { must(t, log.Close()) })
 	rt, err := runtime.Open(t.Context(), db, runtime.Config{
-		Types: []actors.AnyType{query}, Policy: policy, InstallTriggers: true, Logger: slog.New(slog.NewTextHandler(log, nil)),
+		Types: []actors.AnyType{query}, Policy: policy(pool), InstallTriggers: true, Logger: slog.New(slog.NewTextHandler(log, nil)),
 	})
 	must(t, err)
 	t.Cleanup(func() { must(t, rt.Close()) })
@@ -82,25 +83,23 @@ func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy actor
 	must(t, err)
 	a := &app{t: t, pool: pool, rt: rt, live: live, mux: Routes(live), logFile: log.Name()}
 	a.Site = sitetest.Serve(t, live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if cookie, err := r.Cookie("tenant"); err == nil {
-			tenant, _ := strconv.ParseInt(cookie.Value, 10, 64)
-			r = r.WithContext(WithTenant(r.Context(), tenant))
+		if cookie, err := r.Cookie("user"); err == nil {
+			r = r.WithContext(WithUser(r.Context(), cookie.Value))
 		}
 		a.mux.ServeHTTP(w, r)
 	}))
 	return a
 }
 
-func (a *app) member(tenant string) *webtest.Visitor {
-	visitor := a.Visitor()
-	a.choose(visitor, tenant)
-	return visitor
-}
-
-func (a *app) choose(visitor *webtest.Visitor, tenant string) {
+// member returns the browser of a new user who belongs to some tenants.
+func (a *app) member(tenants ...int64) *webtest.Visitor {
+	visitor, user := a.Visitor(), rand.Text()
+	_, err := a.pool.Exec(a.t.Context(), "INSERT INTO memberships SELECT unnest($1::bigint[]), $2", tenants, user)
+	must(a.t, err)
 	address, err := url.Parse(a.URL("/"))
 	must(a.t, err)
-	visitor.Client().Jar.SetCookies(address, []*http.Cookie{{Name: "tenant", Value: tenant}})
+	visitor.Client().Jar.SetCookies(address, []*http.Cookie{{Name: "user", Value: user}})
+	return visitor
 }
 
 // status returns the status with which a visitor gets a page that has this content.
@@ -114,10 +113,10 @@ func (a *app) status(visitor *webtest.Visitor, path string, content templ.Compon
 
 func TestTenantsReceiveNoByteOfEachOther(t *testing.T) {
 	a := start(t, createDatabase(t), Notes, Policy)
-	visitors := map[string]*webtest.Visitor{"acme": a.member("1"), "zenith": a.member("2")}
+	visitors := map[string]*webtest.Visitor{"acme": a.member(1), "zenith": a.member(2)}
 	pages := map[string][]*webtest.Page{}
-	for name, visitor := range visitors {
-		pages[name] = []*webtest.Page{visitor.Get("/"), visitor.Get("/", webtest.LongPolling())}
+	for name, path := range map[string]string{"acme": notesPath(1), "zenith": notesPath(2)} {
+		pages[name] = []*webtest.Page{visitors[name].Get(path), visitors[name].Get(path, webtest.LongPolling())}
 	}
 	for i := range 3 {
 		for name := range visitors {
@@ -148,25 +147,50 @@ func TestTenantsReceiveNoByteOfEachOther(t *testing.T) {
 	}
 }
 
-func TestFormOfOneTenantIsNotStoredForAnother(t *testing.T) {
+func TestEachTabStoresForItsOwnTenant(t *testing.T) {
 	a := start(t, createDatabase(t), Notes, Policy)
-	visitor := a.member("1")
-	form := visitor.Load("/").Form("form").Fill("body", "acme-secret")
-	a.choose(visitor, "2") // in another tab
-	form.Submit()
-	if notes := a.member("2").Load("/").Find("li"); len(notes) > 0 {
-		t.Error("the other tenant has the note")
+	visitor := a.member(1, 2)
+	acme, zenith := visitor.Get(notesPath(1)), visitor.Get(notesPath(2))
+	acme.Form("form").Fill("body", "acme").Submit()
+	zenith.Form("form").Fill("body", "zenith").Submit()
+	acme.WaitText("ul", "acme")
+	zenith.WaitText("ul", "zenith")
+}
+
+func TestTenantInTheAddressGivesNoRight(t *testing.T) {
+	a := start(t, createDatabase(t), Notes, Policy)
+	for _, visitor := range []*webtest.Visitor{a.member(2), a.Visitor()} {
+		for _, path := range []string{notesPath(1), "/tenants/acme/notes"} {
+			if status := sitetest.Post(t, visitor, a.URL(path), url.Values{"body": {"hello"}}); status != http.StatusForbidden {
+				t.Errorf("%s has status %d", path, status)
+			}
+		}
+	}
+}
+
+func TestRemovedMemberGetsNoLaterNote(t *testing.T) {
+	a := start(t, createDatabase(t), Notes, Policy)
+	removed := a.member(1)
+	page := removed.Get(notesPath(1))
+	_, err := a.pool.Exec(t.Context(), "DELETE FROM memberships")
+	must(t, err)
+	other := a.member(1).Get(notesPath(1))
+	other.Form("form").Fill("body", "later-secret").Submit()
+	other.WaitText("li", "later-secret")
+	page.Wait("[data-ls-status=denied]")
+	if strings.Contains(removed.Received(), "later-secret") {
+		t.Error("the removed member has received the note")
 	}
 }
 
 func TestTenantsMayUseTheSameIdempotencyKey(t *testing.T) {
 	a := start(t, createDatabase(t), Notes, Policy)
-	for _, tenant := range []string{"1", "2"} {
-		program := a.member(tenant)
-		program.Header.Set("Idempotency-Key", "import-1")
-		sitetest.Post(t, program, a.URL("/notes"), url.Values{"body": {"hello"}})
-		if notes := a.member(tenant).Load("/").Find("li"); len(notes) != 1 {
-			t.Errorf("tenant %s has %d notes, want 1", tenant, len(notes))
+	program := a.member(1, 2)
+	program.Header.Set("Idempotency-Key", "import-1")
+	for _, tenant := range []int64{1, 2} {
+		status := sitetest.Post(t, program, a.URL(notesPath(tenant)), url.Values{"body": {"hello"}})
+		if notes := a.member(tenant).Load(notesPath(tenant)).Find("li"); len(notes) != 1 {
+			t.Errorf("after status %d, tenant %d has %d notes, want 1", status, tenant, len(notes))
 		}
 	}
 }
@@ -174,24 +198,28 @@ func TestTenantsMayUseTheSameIdempotencyKey(t *testing.T) {
 func TestHookOfThePoolServesWritesAndIsReportedForLiveQueries(t *testing.T) {
 	cfg := createDatabase(t)
 	cfg.PrepareConn = func(ctx context.Context, conn *pgx.Conn) (bool, error) {
-		_, err := conn.Exec(ctx, "SELECT set_config('app.tenant', $1, false)", strconv.FormatInt(tenantOf(ctx), 10))
+		tenant := "0"
+		if userOf(ctx) != "" { // all users of this test have one tenant
+			tenant = "7"
+		}
+		_, err := conn.Exec(ctx, "SELECT set_config('app.tenant', $1, false)", tenant)
 		return true, err
 	}
 	relying := livequery.New("relying", func(ctx context.Context, tx pgx.Tx, _ struct{}) (count int, err error) {
 		err = tx.QueryRow(ctx, "SELECT count(*) FROM notes").Scan(&count)
 		return count, err
 	}, "notes")
-	a := start(t, cfg, relying, actors.InsecureAllowAll())
+	a := start(t, cfg, relying, func(*pgxpool.Pool) actors.Policy { return actors.InsecureAllowAll() })
 	a.mux.Handle("POST /relying", web.WriteCommand(a.live, AddNote, func(r *http.Request, tx pgx.Tx, in Note) error {
 		_, err := tx.Exec(r.Context(), "INSERT INTO notes (body) VALUES ($1)", in.Body)
 		return err
 	}, web.Answer{Next: "/none"}))
 
-	sitetest.Post(t, a.member("7"), a.URL("/relying"), url.Values{"body": {"hello"}})
+	sitetest.Post(t, a.member(7), a.URL("/relying"), url.Values{"body": {"hello"}})
 	var body string
-	must(t, a.pool.QueryRow(WithTenant(t.Context(), 7), "SELECT body FROM notes WHERE tenant_id = 7").Scan(&body))
+	must(t, a.pool.QueryRow(WithUser(t.Context(), "ada"), "SELECT body FROM notes WHERE tenant_id = 7").Scan(&body))
 
-	status := a.status(a.member("7"), "/count", templ.Join(views.Script(), views.Object(relying.With(struct{}{}))))
+	status := a.status(a.member(7), "/count", templ.Join(views.Script(), views.Object(relying.With(struct{}{}))))
 	log, err := os.ReadFile(a.logFile)
 	must(t, err)
 	if status != http.StatusOK || !strings.Contains(string(log), "make the tenant a parameter") {
