@@ -51,6 +51,7 @@ func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
 		}
 	}
 	s.run("go tool lockstep generate reviews text:text product:references && ls migrations/2?????????????_reviews.sql")
+	s.run("go tool lockstep generate --team customers name:string product:references")
 	s.wantWorkingApplication()
 
 	seed, rounds := seedtest.Seed(t), uint64(2)

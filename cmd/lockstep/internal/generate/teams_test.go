@@ -75,6 +75,7 @@ func TestCollisionWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 		{"mine.go", "package main\nfunc isMember() {}", "the identifier isMember, in mine.go"},
 		{"mine.go", `package main; func f() { r.Get("/teams/{id}/memberships", h) }`, `the route GET "/teams/{id}/memberships", in mine.go`},
 		{"mine.go", `package main; func f() { r.Get("/chat", h) }`, "/chat, which mine.go already has"},
+		{"mine.go", `package main; var Ask = actors.Job[int]("send_invitation")`, `the job "send_invitation", in mine.go`},
 		{"migrations/003_mine.sql", "CREATE TABLE invitations (id text);", "the table invitations"},
 		{"chat.go.new", "left by an editor", "chat.go.new"},
 	} {
