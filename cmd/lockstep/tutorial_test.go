@@ -28,6 +28,9 @@ import (
 
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	t.Parallel()
+	openID := readFile(t, "../../docs/recipes/openid-connect.md")
+	online := &shell{t: t, dir: t.TempDir(), env: map[string]string{"GOWORK": "off"}}
+	online.run("go mod init download && " + getCommand.FindString(openID)) // the other shell finds only what the module cache has
 	s := newShell(t)
 	proxy := t.TempDir()
 	versions := filepath.Join(proxy, lockstepModule, "@v")
@@ -47,6 +50,8 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	if manual := s.findManual(); !strings.HasPrefix(manual, s.env["GOMODCACHE"]) || !strings.HasSuffix(manual, "@"+published) {
 		t.Errorf("AGENTS.md leads to %s, want the downloaded module", manual)
 	}
+	s.run("cp -R . ../teams && cd ../teams && go run " + lockstepModule + "/cmd/lockstep@latest generate --team --actor board && ls team.go")
+	s.run(getCommand.FindString(openID))
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
@@ -56,11 +61,13 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.followPage(tutorial)
 	s.followPage(recipe)
 	must(t, manualtest.Files{"recipe_test.go": readFile(t, "../../internal/repotest/testdata/manual/recipes-admin-table_test.go.txt")}.Write(s.dir))
+	s.followPage(openID)
+	s.run("cp " + quoteForShell(s.checkout) + "/internal/repotest/testdata/manual/recipes-openid-connect_test.go.txt oidc_test.go")
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
 	if full { // otherwise the workspace has the modules of the browser test
 		s.run("go mod tidy")
 	}
-	s.run("make build && go test -c -o bin/tests && bin/tests -test.run 'Product|Coupon|Auction|InABrowser'")
+	s.run("make build && go test -c -o bin/tests && bin/tests -test.run 'Product|Coupon|Auction|OIDC|InABrowser'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
@@ -101,9 +108,11 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		server.stop()
 		s.run("test ! -e data")
 		s.env["TEST_DATABASE_URL"] = emptyPostgres(t)
-		s.runWithoutSkips("bin/tests -test.v -test.run 'Supplier|CouponRecipe|CouponList'")
+		s.runWithoutSkips("bin/tests -test.v -test.run 'Supplier|CouponRecipe|CouponList|OIDC' -test.skip InABrowser")
 	})
 }
+
+var getCommand = regexp.MustCompile(`(?m)^go get .*`)
 
 var generateCommand = regexp.MustCompile(`(?m)^go tool lockstep generate (?:.*\\\n)*.*`)
 
