@@ -59,7 +59,7 @@ func TestStartPageStaysWithAnotherFeatureThanTheChat(t *testing.T) {
 		`func f() { r.Route("/home", func(r chi.Router) { r.Get("/", h) }) }`: "start page leads to a team",
 	} {
 		f := newFolder(t)
-		for _, name := range strings.Fields("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
+		for name := range strings.FieldsSeq("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
 			must(t, os.Remove(filepath.Join(f.path, name)))
 		}
 		f.write("home.go", "package main\n"+code)
