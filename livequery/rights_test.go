@@ -177,25 +177,32 @@ func TestQ19_PageIsDeniedWithinTwoSecondsWhateverItsQueryDoes(t *testing.T) {
 }
 
 func TestQ19_RemovalDuringAnyCallOfTheRuleLeaksNothing(t *testing.T) {
-	occasions := map[string]func(*club, *webtest.Page){
-		"subscribe":        func(_ *club, p *webtest.Page) { p.Connect() },
-		"change of rights": func(c *club, _ *webtest.Page) { c.db.exec("INSERT INTO members VALUES (1, 'cem', 'member')") },
+	// Each function opens a page, and returns what makes the hub ask its rule.
+	occasions := map[string]func(*club, *webtest.Visitor) (*webtest.Page, func()){
+		"subscribe": func(c *club, v *webtest.Visitor) (*webtest.Page, func()) {
+			p := v.Load(c.page(c.shared))
+			return p, p.Connect
+		},
+		"next poll": func(c *club, v *webtest.Visitor) (*webtest.Page, func()) {
+			return v.Get(c.route(lazy(c.order.With(1), c.shared)), webtest.LongPolling()), func() { c.db.exec("UPDATE orders SET status = 'paid'") }
+		},
+		"change of rights": func(c *club, v *webtest.Visitor) (*webtest.Page, func()) {
+			return v.Get(c.page(c.shared)), func() { c.db.exec("INSERT INTO members VALUES (1, 'cem', 'member')") }
+		},
 	}
-	for name, cause := range occasions {
+	for name, open := range occasions {
 		for call := range 3 {
 			t.Run(fmt.Sprint(name, call), func(t *testing.T) {
 				onDatabase(t, "sqlite", func(t *testing.T, db *database) {
 					c := openClub(db)
 					ben := c.visitor("ben")
-					his := ben.Load(c.page(c.shared))
-					if name != "subscribe" {
-						his.Connect()
-					}
+					his, cause := open(c, ben)
+					pass(2 * time.Second)
 					c.afterCall(call, func() {
 						c.removeBenAndWrite()
 						time.Sleep(500 * time.Millisecond) // the new row is read meanwhile
 					})
-					cause(c, his)
+					cause()
 					pass(2 * time.Second)
 					wantDenied(t, his)
 					wantNothingClassified(t, ben)
