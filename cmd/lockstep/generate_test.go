@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/manualtest"
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 )
 
@@ -36,8 +37,13 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
 	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/generated "$PWD"`)
 	starterTests := strings.Fields(s.run(`sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' *_test.go`))
+	s.followPage(strings.ReplaceAll(readFile(t, "../../docs/guide/teams.md"), "example.com/myapp", "example.com/generated"))
+	must(t, manualtest.Files{"guide_test.go": readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")}.Write(s.dir))
+	s.run("make generate")
+	seed := seedtest.Seed(t)
+	s.env["LOCKSTEP_TEST_SEED"], s.env["LOCKSTEP_TEST_FULL"] = fmt.Sprint(seed), os.Getenv("LOCKSTEP_TEST_FULL")
 	actors := []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}
-	for _, line := range slices.Concat(checkedResources, actors, randomResources(rand.New(rand.NewPCG(seedtest.Seed(t), 0)))) {
+	for _, line := range slices.Concat(checkedResources, actors, randomResources(rand.New(rand.NewPCG(seed, 0)))) {
 		t.Log(line)
 		s.run("go tool lockstep generate " + line)
 	}
