@@ -24,6 +24,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	s.run("go tool lockstep generate assets name:string price:money stock:int status:enum:draft,active,on_hold 'size:enum:small,large?' " +
 		"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'part_of:references:assets?' 'notes:text?'")
 	s.run(generateParts)
+	s.run("cp chat.go kept && go tool lockstep generate --team clients name:string && mv kept chat.go") // the chat stays the start page
 	s.run("make build")
 	server := s.serve()
 	b.site = server.Site
@@ -43,6 +44,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	b.leaveEachForm()
 	b.export()
 	b.useList(s.sqliteAddress())
+	b.useTeam()
 
 	s.run("bin/myapp admin grant ada@example.com")
 	b.Goto(b.site.URL("/change-password"))
@@ -71,7 +73,7 @@ func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
 	t.Parallel()
 	s := newStarterShell(t)
 	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")
-	s.run("go tool lockstep generate rooms name:string && go test -skip DaysPass .")
+	s.run("go tool lockstep generate --team members name:string && go test -skip DaysPass .")
 }
 
 // newStarterShell returns a shell in a new application that uses the checkout.
@@ -220,6 +222,34 @@ func (b *starterBrowser) deleteRowInUse() {
 	b.Click("dialog .danger")
 	b.WaitFor(fmt.Sprintf(isInView, "#delete"))
 	b.inspect("in-use")
+}
+
+// useTeam ends with a dialog that is open while another window deletes its team.
+func (b *starterBrowser) useTeam() {
+	name := strings.Repeat("Acme", 25)
+	b.Goto(b.site.URL("/teams"))
+	b.waitForLivePage("Teams")
+	b.Type("[name=name]", name)
+	b.Click("main button")
+	b.waitForLivePage("Clients")
+	team := strings.TrimSuffix(b.String(`location.pathname`), "/clients")
+	b.follow(team+"/memberships", "Members")
+	b.Type("[name=email]", "ben@example.com")
+	b.Click("#invitations button")
+	b.WaitText("#invitations li b", "ben@example.com")
+	b.Click(".team-switcher button")
+	b.inspect("members")
+	b.Click(`#team-menu a[href="/teams"]`)
+	b.waitForLivePage("Teams")
+	b.inspect("teams")
+
+	b.Goto(b.site.URL(team + "/clients?new=1"))
+	b.waitForLivePage("Clients")
+	other := b.site.Visitor().Get(team + "/memberships")
+	other.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
+	other.Form("#delete-team form").Fill("confirmation", name).Submit()
+	b.WaitFor(`document.body.innerText.includes("Your access to this team has ended") && !/client|Acme/i.test(document.body.innerText)`)
+	b.WaitFor(`document.querySelector("dialog .ls-notice button")?.checkVisibility({ visibilityProperty: true })`)
 }
 
 // follow clicks on an item of the menu.
