@@ -46,7 +46,7 @@ func TestStatementsNameTheirTeam(t *testing.T) {
 		must(t, err)
 		for node := range ast.Preorder(code) {
 			if text, ok := node.(*ast.BasicLit); ok && usesTable.MatchString(text.Value) && !namesTeam.MatchString(text.Value) {
-				t.Errorf(`%s: name team_id in this statement, or end it with "-- all teams": %s`, positions.Position(text.Pos()), text.Value)
+				t.Errorf(`%s: add team_id to this statement, or "-- all teams": %s`, positions.Position(text.Pos()), text.Value)
 			}
 		}
 	}
