@@ -26,6 +26,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
@@ -107,6 +108,7 @@ type database struct {
 
 	queryConnections int // of the stores
 	tokenAge         time.Duration
+	subscribe        []realtime.Middleware
 }
 
 // onAllDatabases runs a test in a synctest bubble for each database. Time stands still there while a server works.
@@ -231,6 +233,7 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 	})
 	a.live, err = web.New(a.rt, web.Config{
 		Keys: [][]byte{make([]byte, 32)}, Build: "test", Logger: cfg.Logger, Heartbeat: -1, MaxConnsEach: 1000, TokenAge: db.tokenAge,
+		Subscribe: db.subscribe,
 	})
 	must(t, err)
 	a.mux.Handle("/lockstep/", http.StripPrefix("/lockstep", a.live.Handler()))

@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
@@ -34,6 +35,8 @@ type club struct {
 	ruleTime, readTime atomic.Int64
 	ruleDown, readDown atomic.Bool
 }
+
+type roleKey struct{}
 
 func openClub(db *database) *club {
 	db.createMembers()
@@ -85,6 +88,9 @@ func (c *club) decide(ctx context.Context, needsOwner bool) error {
 		return actors.ErrUndecided
 	}
 	role, err := c.roleOf(ctx)
+	if fromMiddleware, ok := ctx.Value(roleKey{}).(string); ok {
+		role = fromMiddleware
+	}
 	if f := c.afterRule.Swap(nil); f != nil {
 		(*f)()
 	}
@@ -278,6 +284,61 @@ func TestQ19_RuleIsAlwaysAskedWithoutTriggers(t *testing.T) {
 		wantText(t, hers, "classified")
 		wantDenied(t, his)
 		wantNothingClassified(t, ben)
+	})
+}
+
+func TestQ19_EqualRowsAskNoRuleWithoutTriggers(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		db.createMembers()
+		c := startClub(db, false)
+		c.visitor("ben").Get(c.page(c.shared))
+		c.asked.Store(0)
+		_, err := c.rt.ReadQuery(t.Context(), actors.Address{Type: c.order.Name(), ID: "1"})
+		must(t, err)
+		pass(2 * time.Second)
+		if n := c.asked.Load(); n > 0 { // a component that reads its own query would then never rest
+			t.Errorf("the rule was asked %d times", n)
+		}
+	})
+}
+
+func TestQ19_TriggerThatWasDroppedWhileNoPageWasOpenIsNoticed(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		c := openClub(db)
+		db.exec("DROP TABLE members")
+		db.createMembers()
+		pass(10*time.Minute + time.Second)
+		ben := c.visitor("ben")
+		his := ben.Get(c.page(c.shared))
+		c.removeBenAndWrite()
+		pass(2 * time.Second)
+		wantDenied(t, his)
+		wantNothingClassified(t, ben)
+	})
+}
+
+func TestQ19_ScopeThatHasWaitedForItsReadAsksWithTheNewestContext(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		var c *club
+		db.subscribe = []realtime.Middleware{func(next realtime.SubscribeFunc) realtime.SubscribeFunc {
+			return func(ctx context.Context, r actors.Request) error {
+				role, _ := c.roleOf(ctx)
+				return next(context.WithValue(ctx, roleKey{}, role), r)
+			}
+		}}
+		c = openClub(db)
+		slow := views.Component1("slow", c.order, func(string) templ.Component {
+			time.Sleep(time.Second)
+			return templ.Join(templ.Raw("<div>"), c.owned, templ.Raw("</div>"))
+		})
+		ada := c.visitor("ada")
+		ada.Get(c.route(lazy(c.order.With(1), slow)))
+		pass(300 * time.Millisecond)
+		db.exec("UPDATE members SET role = 'member'")
+		pass(5 * time.Second)
+		db.exec("UPDATE orders SET status = 'classified'")
+		pass(5 * time.Second)
+		wantNothingClassified(t, ada)
 	})
 }
 

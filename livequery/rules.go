@@ -24,9 +24,10 @@ func (q *Query[P, T]) Readers(allow func(ctx context.Context, parameters P) erro
 //
 //	var Orders = livequery.New("orders", listOrders, "orders").RuleReads("memberships").Key("memberships", "team_id")
 //
-// The rule must read the tables each time, and not from a cache or a replica. The query follows them like those of [New], and a later
-// [Query.Key] can name them. That key must hold for the rule and for the query's function. While one of them lacks its triggers, the rule is
-// asked after each read. Call RuleReads where the query is defined.
+// The rule itself must read the tables each time, and not its context, a cache or a replica.
+//
+// The query follows them like those of [New], and a later [Query.Key] can name them. That key must hold for the rule and for the query's
+// function. While one of them lacks its triggers, the rule is asked before each update. Call RuleReads where the query is defined.
 func (q *Query[P, T]) RuleReads(tables ...string) *Query[P, T] {
 	if len(tables) == 0 {
 		q.problem("RuleReads names no table")

@@ -1,7 +1,6 @@
 package realtime
 
 import (
-	"context"
 	"errors"
 	"slices"
 
@@ -14,18 +13,17 @@ import (
 type inquiry struct {
 	page      *page
 	actor     *viewing
-	ctx       context.Context
 	asked     []string
 	undecided bool // the policy could not decide about an operation, which is not recorded
 	changed   bool // an answer has replaced the opposite one
 }
 
-func (p *page) inquire(v *viewing) inquiry { return inquiry{page: p, actor: v, ctx: v.ctx} }
+func (p *page) inquire(v *viewing) inquiry { return inquiry{page: p, actor: v} }
 
 // allows reports whether the viewer may see a component or value.
 func (q *inquiry) allows(operation string) bool {
 	if !slices.Contains(q.asked, operation) {
-		err := q.page.hub.access.query(q.ctx, q.actor.Topic.Actor, operation)
+		err := q.page.hub.access.query(q.actor.ctx, q.actor.Topic.Actor, operation)
 		if errors.Is(err, actors.ErrUndecided) || q.page.ctx.Err() != nil {
 			q.undecided = true
 			return false

@@ -181,6 +181,9 @@ func (e *Engine) Follow(a actors.Address, receive func(actors.Snapshot), failing
 		e.polling = true
 		e.running.Go(e.poll)
 	}
+	if len(r.ruleCounters) > 0 {
+		e.checkTriggersAfterIdle()
+	}
 	return sync.OnceFunc(func() {
 		e.mu.Lock()
 		defer e.mu.Unlock()

@@ -156,7 +156,7 @@ func (e *Engine) retryFailed() {
 
 func (e *Engine) recommendKeys(reads map[*Query]int) {
 	for q, n := range reads {
-		if n > manyReads && len(q.LiveQuery.Keys) == 0 && !q.keyRecommended.Swap(true) {
+		if n > manyReads && !q.hasKeyForRows() && !q.keyRecommended.Swap(true) {
 			e.cfg.Logger.Warn("one change caused many reads of a live query: if each reads its own rows, declare that with Query.Key", "query", q.Name, "reads", n)
 		}
 	}

@@ -85,6 +85,11 @@ func (q *Query) counters(db store.Tables, id string) (all, ofRule []string, err 
 	return all, ofRule, nil
 }
 
+// hasKeyForRows reports whether the query has a key for a table other than those of its rule.
+func (q *Query) hasKeyForRows() bool {
+	return slices.ContainsFunc(q.tables, func(t store.Table) bool { return t.Key != "" && !slices.Contains(q.LiveQuery.RuleTables, t.Name) })
+}
+
 // longWait is the time from which the wait for a slot is logged.
 const longWait = time.Second
 

@@ -219,7 +219,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 
 // publish gives the followers a new snapshot if the rows or the rights have changed. engine.mu is held.
 func (r *result) publish(got reading) {
-	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest || snap.RightsChanged != r.snapshot.RightsChanged {
+	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest || got.rights.sum != r.rights.sum {
 		r.snapshot, r.rights = snap, got.rights
 		for _, f := range r.followers {
 			f.receive(snap)

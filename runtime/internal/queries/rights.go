@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// rights is the state of the tables that the rule of a result's query reads. It is zero if the query names none.
+// rights is the state of the tables that the rule of a result's query reads. It means nothing if the query names none.
 type rights struct {
 	sum int64 // of their counters
 	// countedSince is the number of the check since which they have had their triggers, or 0 if they may lack them. Equal sums from

@@ -158,6 +158,14 @@ func (e *Engine) checkFollowedTriggers(ctx context.Context) {
 	}
 }
 
+// checkTriggersAfterIdle starts the check that Maintain has left out while no page was open. Engine.mu is held.
+func (e *Engine) checkTriggersAfterIdle() {
+	if time.Since(e.triggers.checked) > checkEvery {
+		e.triggers.checked = time.Now()
+		e.running.Go(func() { e.checkFollowedTriggers(e.ctx) })
+	}
+}
+
 func (e *Engine) mergeCounters(ctx context.Context) {
 	limited, cancel := context.WithTimeout(ctx, maintenanceTimeout)
 	defer cancel()

@@ -5,7 +5,6 @@ import (
 	"io"
 	"log"
 	"log/slog"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -14,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"strconv"
+	"sync/atomic"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
@@ -27,14 +27,15 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-// serveTwoProcesses starts two servers on the database of a site, behind a proxy that chooses one for each request. With hasFault, their
+// serveTwoProcesses starts two servers on the database of a site, behind a proxy that takes them in turn. With hasFault, their
 // list of clients does not name the table of its rule.
 func serveTwoProcesses(s site, hasFault bool) *webtest.Site {
 	go dropMails(s.t.Context(), s.mailbox)
 	var servers [2]*url.URL
+	var requests atomic.Int64
 	front := httptest.NewUnstartedServer(&httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {
-			r.SetURL(servers[rand.IntN(len(servers))])
+			r.SetURL(servers[requests.Add(1)%2])
 			r.Out.Host = r.In.Host
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) },
