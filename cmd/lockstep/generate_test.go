@@ -36,10 +36,11 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	s := newShell(t)
 	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
 	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/generated "$PWD"`)
-	starterTests := strings.Fields(s.run(`sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' *_test.go`))
+	starterTests := s.testsIn("*_test.go")
 	s.followPage(strings.ReplaceAll(readFile(t, "../../docs/guide/teams.md"), "example.com/myapp", "example.com/generated"))
 	must(t, manualtest.Files{"guide_test.go": readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")}.Write(s.dir))
-	s.run("make generate")
+	s.run("rm customers_test.go invoices_test.go && make generate") // clients and deals have the same tests
+	earlierTests := s.testsIn("*_test.go")
 	seed := seedtest.Seed(t)
 	s.env["LOCKSTEP_TEST_SEED"], s.env["LOCKSTEP_TEST_FULL"] = fmt.Sprint(seed), os.Getenv("LOCKSTEP_TEST_FULL")
 	actors := []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}
@@ -47,15 +48,24 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 		t.Log(line)
 		s.run("go tool lockstep generate " + line)
 	}
+	// Each test creates all tables, so their time grows with the square of the resources. All have their tests from one template, so
+	// outside of "make full", only two resources run them on both databases. The other tests take turns.
+	onBoth := slices.Concat(earlierTests, s.testsIn("products_test.go deals_test.go"))
+	skipped := [2][]string{slices.Clone(starterTests), slices.Clone(starterTests)}
+	for i, name := range s.testsIn("*_test.go") {
+		if !full && !slices.Contains(onBoth, name) {
+			skipped[i%2] = append(skipped[i%2], name)
+		}
+	}
 	must(t, os.CopyFS(s.dir, os.DirFS("_starter/generated")))
 
 	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q notes.templ internal") // the generator writes neither
 	s.run("make generate && gofmt -w . && git diff --exit-code")
-	tests := "bin/tests -test.v -test.skip '^(" + strings.Join(starterTests, "|") + ")$'"
-	s.runWithoutSkips("go test -c -o bin/tests && " + tests)
+	s.run("go test -c -o bin/tests")
+	s.runTestsExcept(skipped[0])
 	t.Run("PostgreSQL", func(t *testing.T) {
 		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-		s.runWithoutSkips(tests)
+		s.runTestsExcept(skipped[1])
 	})
 	t.Run("linter", func(t *testing.T) {
 		s.t, s.env["CHECKOUT"], s.env["GOFLAGS"] = t, s.checkout, os.Getenv("GOFLAGS")
@@ -65,6 +75,15 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 		s.run(`echo "package main // in $PWD" >folder.go`)
 		s.run(`go vet . && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" .`)
 	})
+}
+
+// testsIn returns the names of the tests in the files that a pattern of the shell matches.
+func (s *shell) testsIn(files string) []string {
+	return strings.Fields(s.run(`sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' ` + files))
+}
+
+func (s *shell) runTestsExcept(names []string) {
+	s.runWithoutSkips("bin/tests -test.v -test.skip '^(" + strings.Join(names, "|") + ")$'")
 }
 
 // randomResources returns the arguments of several commands. Their names are keywords of Go, names that the generated code uses itself,

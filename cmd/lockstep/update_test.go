@@ -54,7 +54,7 @@ func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
 	s.run("go tool lockstep generate --team customers name:string product:references")
 	s.wantWorkingApplication()
 
-	seed, rounds := seedtest.Seed(t), uint64(2)
+	seed, rounds := seedtest.Seed(t), uint64(1)
 	if full {
 		rounds = 30
 	}
