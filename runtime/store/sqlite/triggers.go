@@ -131,12 +131,27 @@ func (d definer) withKey(unique []string) []tables.Definition {
 	if len(unique) == 0 {
 		return list
 	}
-	// OR REPLACE deletes conflicting rows without their triggers. If such a row has another key, the whole table counts as changed.
-	conflicts := fmt.Sprintf(`SELECT 1 FROM "%s" WHERE (%s) AND %s IS NOT %s`, d.on, strings.Join(unique, " OR "), key, after)
-	whole := "'" + d.table.Name + "'"
+	hasOtherKey := key + " IS NOT " + after
 	return append(list,
-		d.trigger("BEFORE INSERT", "EXISTS ("+conflicts+")", whole),
-		d.trigger("BEFORE UPDATE", "EXISTS ("+conflicts+" AND "+key+" IS NOT "+before+")", whole))
+		d.conflictTrigger("BEFORE INSERT", unique, hasOtherKey),
+		d.conflictTrigger("BEFORE UPDATE", unique, hasOtherKey+" AND "+key+" IS NOT "+before))
+}
+
+// conflictTrigger counts the whole table as changed if a row conflicts with one that has another key, because OR REPLACE deletes that row
+// without its triggers. Each unique index gets a subquery, because SQLite uses no index for an OR of terms with COLLATE.
+//
+// The name is that of the equivalent trigger with one subquery, which databases and processes of 0.5 have.
+func (d definer) conflictTrigger(event string, unique []string, hasOtherKey string) tables.Definition {
+	exists := func(conflict string) string {
+		return fmt.Sprintf(`EXISTS (SELECT 1 FROM "%s" WHERE (%s) AND %s)`, d.on, conflict, hasOtherKey)
+	}
+	var lookups []string
+	for _, conflict := range unique {
+		lookups = append(lookups, exists(conflict))
+	}
+	whole := "'" + d.table.Name + "'"
+	name := d.trigger(event, exists(strings.Join(unique, " OR ")), whole).Name
+	return d.named(name, d.text(event, strings.Join(lookups, " OR "), whole))
 }
 
 func (d definer) counterOf(value string) string {
@@ -145,11 +160,18 @@ func (d definer) counterOf(value string) string {
 
 // trigger defines a trigger that adds to a counter. The condition, which may be empty, and the counter are SQL expressions.
 func (d definer) trigger(event, condition, counter string) tables.Definition {
+	text := d.text(event, condition, counter)
+	return d.named(tables.Name(d.prefix, text, d.table.Name, d.table.Key, strings.TrimPrefix(event, "AFTER ")), text)
+}
+
+func (d definer) text(event, condition, counter string) string {
 	if condition != "" {
 		condition = "\nWHEN " + condition
 	}
-	text := fmt.Sprintf(triggerText, event, d.on, condition, d.prefix, counter)
-	name := tables.Name(d.prefix, text, d.table.Name, d.table.Key, strings.TrimPrefix(event, "AFTER "))
+	return fmt.Sprintf(triggerText, event, d.on, condition, d.prefix, counter)
+}
+
+func (d definer) named(name, text string) tables.Definition {
 	return tables.Definition{
 		ID:     tables.ID{Name: name, On: d.on},
 		Create: []string{"DROP TRIGGER IF EXISTS " + name, "CREATE TRIGGER " + name + " " + text}, // a renamed table keeps its triggers
