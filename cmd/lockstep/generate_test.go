@@ -28,7 +28,7 @@ var checkedResources = []string{
 	"--team clients name:string:unique 'email:email?'",
 	"--team deals title:string 'client:references?' 'seller:references:users?'",
 	"--team --actor scoreboard",
-	"--team stages deal:references 'previous:references:stages?' 'fee:references?' done:bool",
+	"--team stages deal:references 'previous:references:stages?' 'fee:references?' done:bool 'owner:references:users?'",
 }
 
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {

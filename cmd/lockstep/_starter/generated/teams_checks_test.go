@@ -186,3 +186,26 @@ func TestTeamIsDeletedWithItsRowsAndActors(t *testing.T) {
 	want(t, "total of the deleted team", total("acme"), 0)
 	want(t, "total of the other team", total("beta"), 7)
 }
+
+func TestTeamNamesAreComparedAsPeopleTypeThem(t *testing.T) {
+	s, ada, _ := openTeamSite(t)
+	want(t, "rename", s.post(ada, acmePage+"/rename", `{"name": "Ada’s"}`), http.StatusOK)
+	want(t, "rename to another case", s.post(ada, acmePage+"/rename", `{"name": "ADA’s"}`), http.StatusOK)
+	want(t, "a second team of that name", s.post(ada, "/teams", `{"name": " ada's"}`), http.StatusUnprocessableEntity)
+	want(t, "a stranger's team of that name", s.post(s.user("cy"), "/teams", `{"name": "Ada’s"}`), http.StatusOK)
+	want(t, "delete", s.post(ada, acmePage+"/delete", `{"confirmation": "Ada's"}`), http.StatusOK)
+}
+
+func TestMemberLeavesATeamWhoseOwnerAnotherProgramHasDeleted(t *testing.T) {
+	s, _, ben := openTeamSite(t)
+	s.exec(`DELETE FROM users WHERE name = 'ada'`)
+	want(t, "status", s.post(ben, acmePage+"/leave", `{}`), http.StatusOK)
+}
+
+func TestMembersWithEqualNamesCanBeToldApart(t *testing.T) {
+	s, ada, _ := openTeamSite(t)
+	s.exec(`UPDATE users SET name = 'Alex'`)
+	form := ada.Get("/teams/acme/deals?new=1").Form("dialog form").Fill("title", "Tea")
+	form.Choose("seller_id", "al", "Alex (ben@example.com)").Press("Add deal")
+	want(t, "deals of ben", s.count(`deals JOIN users u ON u.id = seller_id WHERE u.email = 'ben@example.com'`), 1)
+}

@@ -60,7 +60,7 @@ func init() {
 func listReceivedInvitations(ctx context.Context, db table.Querier, email string) ([]ReceivedInvitation, error) {
 	const list = `
 		SELECT i.team_id, t.name, u.email FROM invitations i JOIN teams t ON t.id = i.team_id JOIN users u ON u.id = i.sender_id
-		WHERE i.email = $1 AND i.expires > $2 ORDER BY i.expires, i.team_id`
+		WHERE i.email = $1 AND i.expires > $2 ORDER BY i.expires, i.team_id -- all teams`
 	return table.ReadAll[ReceivedInvitation](ctx, db, list, email, time.Now().Unix())
 }
 

@@ -107,7 +107,7 @@ func (a *app) leadToTeam(w http.ResponseWriter, r *http.Request) {
 func listTeams(ctx context.Context, db table.Querier, viewer TeamViewer) (TeamOverview, error) {
 	const list = `
 		SELECT t.id, t.name, m.role FROM memberships m JOIN teams t ON t.id = m.team_id
-		WHERE m.user_id = $1 ORDER BY lower(t.name), t.id`
+		WHERE m.user_id = $1 ORDER BY lower(t.name), t.id -- all teams`
 	joined, err := table.ReadAll[Team](ctx, db, list, viewer.UserID)
 	if err != nil {
 		return TeamOverview{}, err
@@ -120,6 +120,9 @@ func insertTeam(r *http.Request, tx *sql.Tx, in TeamName) (TeamID, error) {
 	const insert = `INSERT INTO teams (id, created, name) VALUES ($1, $2, $3)`
 	ctx := r.Context()
 	team := TeamID(strings.ToLower(rand.Text()[:12]))
+	if err := checkTeamName(ctx, tx, team, in.Name); err != nil {
+		return "", err
+	}
 	if _, err := tx.ExecContext(ctx, insert, team, time.Now().UnixMicro(), value.Line(in.Name)); err != nil {
 		return "", err
 	}

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/views"
@@ -30,8 +31,31 @@ func renameTeam(r *http.Request, tx *sql.Tx, in TeamName) error {
 	if err != nil {
 		return err
 	}
+	if err := checkTeamName(r.Context(), tx, team.ID, in.Name); err != nil {
+		return err
+	}
 	_, err = tx.ExecContext(r.Context(), `UPDATE teams SET name = $2 WHERE id = $1`, team.ID, value.Line(in.Name))
 	return err
+}
+
+// checkTeamName refuses the name of another team of the user, who could not tell the two apart.
+func checkTeamName(ctx context.Context, tx *sql.Tx, team TeamID, name string) error {
+	mine, err := listTeams(ctx, tx, teamViewerOf(ctx))
+	if err != nil {
+		return err
+	}
+	for _, other := range mine.Joined {
+		if other.ID != team && isSameTeamName(other.Name, name) {
+			return actors.RejectField("name", "taken", "You are in a team with this name already.")
+		}
+	}
+	return nil
+}
+
+// isSameTeamName ignores case, and the typographic marks that a phone types in place of plain ones.
+func isSameTeamName(a, b string) bool {
+	plain := strings.NewReplacer("’", "'", "‘", "'", "“", `"`, "”", `"`, "„", `"`, "–", "-")
+	return strings.EqualFold(plain.Replace(value.Line(a)), plain.Replace(value.Line(b)))
 }
 
 // deleteTeam leaves the team's rows to the database, so each column team_id needs REFERENCES teams ON DELETE CASCADE.
@@ -41,7 +65,7 @@ func (a *app) deleteTeam(r *http.Request, tx *sql.Tx, in TeamDeletion) error {
 	if err != nil {
 		return err
 	}
-	if value.Line(in.Confirmation) != value.Line(team.Name) {
+	if !isSameTeamName(in.Confirmation, team.Name) {
 		return actors.RejectField("confirmation", "other_name", "Enter “"+team.Name+"” to delete this team.")
 	}
 	members, err := table.ReadAll[Membership](ctx, tx, `SELECT user_id FROM memberships WHERE team_id = $1`, team.ID)

@@ -33,6 +33,14 @@ type Membership struct {
 	Role   string `db:"role"`
 }
 
+// invitationWarning ends the question before a user leaves, is removed or gets another role.
+func (m Membership) invitationWarning() string {
+	if m.Role != teamRoleOwner {
+		return ""
+	}
+	return " This withdraws all open invitations from " + m.Email + "."
+}
+
 // MembershipOverview is the result of Memberships.
 type MembershipOverview struct {
 	Team     TeamID
@@ -43,6 +51,11 @@ type MembershipOverview struct {
 
 func (o MembershipOverview) hasOwner(userID string) bool {
 	return slices.ContainsFunc(o.Members, func(m Membership) bool { return m.UserID == userID && m.Role == teamRoleOwner })
+}
+
+func (o MembershipOverview) isLastOwner(userID string) bool {
+	isOtherOwner := func(m Membership) bool { return m.UserID != userID && m.Role == teamRoleOwner }
+	return !slices.ContainsFunc(o.Members, isOtherOwner) && o.hasOwner(userID)
 }
 
 // MembershipKey is the input of RemoveMembership.
@@ -149,14 +162,14 @@ func (a *app) changeMembership(r *http.Request, tx *sql.Tx, in MembershipRole) e
 	if err := requireMembership(ctx, tx, team.ID, in.UserID); err != nil {
 		return err
 	}
+	if in.Role != teamRoleOwner {
+		if err := a.revokeTeamRights(ctx, tx, team.ID, in.UserID); err != nil {
+			return err
+		}
+	}
 	const update = `UPDATE memberships SET role = $3 WHERE team_id = $1 AND user_id = $2`
-	if _, err := tx.ExecContext(ctx, update, team.ID, in.UserID, in.Role); err != nil {
-		return err
-	}
-	if in.Role == teamRoleOwner {
-		return nil
-	}
-	return a.revokeTeamRights(ctx, tx, team.ID, in.UserID)
+	_, err = tx.ExecContext(ctx, update, team.ID, in.UserID, in.Role)
+	return err
 }
 
 func (a *app) removeMembership(r *http.Request, tx *sql.Tx, in MembershipKey) error {
@@ -180,10 +193,11 @@ func (a *app) deleteMembership(ctx context.Context, tx *sql.Tx, team TeamID, use
 	if err := requireMembership(ctx, tx, team, userID); err != nil {
 		return err
 	}
-	if _, err := tx.ExecContext(ctx, `DELETE FROM memberships WHERE team_id = $1 AND user_id = $2`, team, userID); err != nil {
+	if err := a.revokeTeamRights(ctx, tx, team, userID); err != nil {
 		return err
 	}
-	return a.revokeTeamRights(ctx, tx, team, userID)
+	_, err := tx.ExecContext(ctx, `DELETE FROM memberships WHERE team_id = $1 AND user_id = $2`, team, userID)
+	return err
 }
 
 // requireMembership returns errNoMembership unless the user is a member.
@@ -199,15 +213,14 @@ func requireMembership(ctx context.Context, tx *sql.Tx, team TeamID, userID stri
 	return err
 }
 
-// revokeTeamRights completes a removal or a demotion in a locked team, or refuses it if no owner is left. It withdraws the invitations
+// revokeTeamRights prepares a removal or a demotion in a locked team, or refuses that of the last owner. It withdraws the invitations
 // from and to the user. All open pages of the user connect again, and those of other teams go on.
 func (a *app) revokeTeamRights(ctx context.Context, tx *sql.Tx, team TeamID, userID string) error {
-	const count = `SELECT count(*) FROM memberships WHERE team_id = $1 AND role = $2`
-	var owners int
-	if err := tx.QueryRowContext(ctx, count, team, teamRoleOwner).Scan(&owners); err != nil {
+	overview, err := listMemberships(ctx, tx, team)
+	if err != nil {
 		return err
 	}
-	if owners == 0 {
+	if overview.isLastOwner(userID) {
 		return actors.Reject("last_owner", "A team needs an owner. Make another member an owner first, or delete the team.")
 	}
 	const withdraw = `DELETE FROM invitations WHERE team_id = $1 AND (sender_id = $2 OR email = (SELECT email FROM users WHERE id = $2))`

@@ -31,10 +31,12 @@ func teamTables(t *testing.T) []string {
 	return strings.Split(names, ",")
 }
 
-// This test sees only statements that are one string in this package, and have their keywords in capitals.
+// This test sees only whole statements that are one string in this package. It looks for team_id in a comparison with an argument, or in
+// the columns of an INSERT.
 func TestStatementsNameTheirTeam(t *testing.T) {
-	usesTable := regexp.MustCompile(`\b(FROM|UPDATE|INTO)\s+"?(` + strings.Join(teamTables(t), "|") + `)\b`)
-	namesTeam := regexp.MustCompile(`\bteam_id\b|-- all teams`)
+	usesTable := regexp.MustCompile(`(?i)\b(FROM|JOIN|UPDATE|INTO)\s+"?(` + strings.Join(teamTables(t), "|") + `)\b`)
+	isStatement := regexp.MustCompile(`^.\s*(SELECT|INSERT|UPDATE|DELETE|WITH|select|insert into|update \w+ set|delete from|with)\b`)
+	namesTeam := regexp.MustCompile(`(?i)\bteam_id"?\s*(=|IN\s*\()\s*[$?]|INTO[^()]+\([^)]*\bteam_id\b|-- all teams`)
 	files, err := filepath.Glob("*.go")
 	must(t, err)
 	for _, file := range files {
@@ -45,7 +47,8 @@ func TestStatementsNameTheirTeam(t *testing.T) {
 		code, err := parser.ParseFile(positions, file, nil, 0)
 		must(t, err)
 		for node := range ast.Preorder(code) {
-			if text, ok := node.(*ast.BasicLit); ok && usesTable.MatchString(text.Value) && !namesTeam.MatchString(text.Value) {
+			text, ok := node.(*ast.BasicLit)
+			if ok && isStatement.MatchString(text.Value) && usesTable.MatchString(text.Value) && !namesTeam.MatchString(text.Value) {
 				t.Errorf(`%s: add team_id to this statement, or "-- all teams": %s`, positions.Position(text.Pos()), text.Value)
 			}
 		}

@@ -46,6 +46,10 @@ func planResource(app *application, request request) (addition, error) {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
 	}
+	if app.hasTeams() && !r.IsTeam {
+		namesUsers := slices.ContainsFunc(r.Followed(), func(t target) bool { return t.Table == "users" })
+		notes = append(notes, "Without --team, these rows belong to no team."+textIf(namesUsers, " Their form shows the members of ALL teams."))
+	}
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
@@ -107,7 +111,7 @@ func (r *resource) addField(typed string) error {
 	switch {
 	case isKeyword(string(f.Column())):
 		return fmt.Errorf("%q is a keyword of SQL: %s", f.Name, instead)
-	case slices.Contains(standardColumns, string(f.Name)):
+	case slices.Contains(standardColumns, string(f.Name)) && (!r.IsTeam || f.Column() != "owner_id"):
 		return fmt.Errorf("the command manages the columns %s itself: leave the field out, or %s", strings.Join(standardColumns, ", "), instead)
 	case r.IsTeam && (f.Name == "team" || f.Name == "team_id"):
 		return fmt.Errorf("with --team, the command manages the team of a row itself: leave the field out, or %s", instead)

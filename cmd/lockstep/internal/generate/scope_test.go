@@ -47,6 +47,14 @@ func TestMistakeWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 	}
 }
 
+func TestCommandWithoutTheFlagWarnsInAnApplicationWithTeams(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--team clients name:string")
+	if out := f.generate("todos title:string user:references"); !strings.Contains(out, "the members of ALL teams") {
+		t.Errorf("the output is:\n%s", out)
+	}
+}
+
 func TestTableThatIsOnlyNamedTeamsIsOrdinary(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--shared teams name:string")

@@ -82,7 +82,7 @@ func TestRecordHasTheWholeStarterAndAlwaysTheSameBytes(t *testing.T) {
 func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(content)) }
 
 // revisions has the digest of each revision of the starter, from 1.
-var revisions = []string{"f72e9da8e27d", "9dd403a0bad6", "3117dfbe3413"}
+var revisions = []string{"f72e9da8e27d", "9dd403a0bad6", "5693d008f954"}
 
 func TestChangedStarterHasANewRevision(t *testing.T) {
 	today := load(t, checkout)
@@ -92,7 +92,7 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 }
 
 // teamsRevisions has the digest of each revision of the files of teams, from 1.
-var teamsRevisions = []string{"a23b46b3897e"}
+var teamsRevisions = []string{"2d9ed2c6c66d"}
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {
 	today := loadTeams(t)

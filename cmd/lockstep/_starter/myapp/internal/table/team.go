@@ -41,23 +41,48 @@ type RuleTables[S ~string] func(*TeamQuery[S]) *TeamQuery[S]
 func TeamChoicesOf[L any, S ~string](name string, withRule RuleTables[S], source Source) TeamChoices[S] {
 	source.inTeam = teamColumn + " = ?"
 	source.TeamReads = slices.Concat(source.TeamReads, []string{source.Table})
-	return newTeamChoices[L](name, withRule, source)
+	return newTeamChoices(name, withRule, source, labels[L](source).find)
 }
 
 // MemberChoicesOf is ChoicesOf for the table users. It offers each team its members.
 func MemberChoicesOf[L any, S ~string](name string, withRule RuleTables[S], source Source) TeamChoices[S] {
 	source.inTeam = "id IN (SELECT user_id FROM memberships WHERE team_id = ?)"
 	source.Reads = slices.Concat(source.Reads, []string{"memberships"}) // withRule gives this table its key
-	return newTeamChoices[L](name, withRule, source)
+	return newTeamChoices(name, withRule, source, withEmailsOfNamesakes(labels[L](source).find))
+}
+
+// withEmailsOfNamesakes adds the e-mail address to each label that another choice has too.
+func withEmailsOfNamesakes(find finder) finder {
+	return func(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
+		found, err := find(ctx, tx, lookup)
+		if err != nil {
+			return nil, err
+		}
+		uses := map[string]int{}
+		for _, choice := range found {
+			uses[choice.Label]++
+		}
+		for i, choice := range found {
+			if uses[choice.Label] == 1 {
+				continue
+			}
+			var email string
+			if err := tx.QueryRowContext(ctx, `SELECT email FROM users WHERE id = $1`, choice.ID).Scan(&email); err != nil {
+				return nil, err
+			}
+			found[i].Label += " (" + email + ")"
+		}
+		return found, nil
+	}
 }
 
 // SharedChoicesOf is ChoicesOf for a table that belongs to no team. It offers each team all rows.
 func SharedChoicesOf[L any, S ~string](name string, withRule RuleTables[S], source Source) TeamChoices[S] {
-	return newTeamChoices[L](name, withRule, source)
+	return newTeamChoices(name, withRule, source, labels[L](source).find)
 }
 
-func newTeamChoices[L any, S ~string](name string, withRule RuleTables[S], source Source) TeamChoices[S] {
-	c := TeamChoices[S]{find: labels[L](source).find}
+func newTeamChoices[S ~string](name string, withRule RuleTables[S], source Source, find finder) TeamChoices[S] {
+	c := TeamChoices[S]{find: find}
 	c.Query = withRule(livequery.New(name, c.findInTeam, source.tables()...))
 	for _, table := range source.TeamReads {
 		c.Query.Key(table, teamColumn)
