@@ -99,8 +99,10 @@ func (e *Engine) Add(g Group) error {
 		return err
 	}
 	e.queries.Store(&all)
-	if len(e.Tables()) > 0 {
+	if slices.ContainsFunc(g.Queries, func(def *actors.Definition) bool { return slices.ContainsFunc(all[def.Name].tables, hasTrigger) }) {
 		e.triggers.checked = time.Time{} // the last check lacks the new tables
+	}
+	if len(e.Tables()) > 0 {
 		signal(e.triggers.needed)
 	}
 	return nil

@@ -83,7 +83,9 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	e.mu.Unlock()
 	missing, err := e.cfg.Store.MissingTriggers(ctx, tables)
 	if err != nil {
-		e.cfg.Logger.Warn("could not check the triggers of live queries", "error", err)
+		if e.ctx.Err() == nil {
+			e.cfg.Logger.Warn("could not check the triggers of live queries", "error", err)
+		}
 		return
 	}
 	var names []string

@@ -14,37 +14,42 @@ import (
 
 // Triggers returns the DDL of all triggers that the tables need.
 func (s *Store) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
-	return tables.All(ctx, catalog{s}, list)
+	return tables.All(ctx, catalog{store: s}, list)
 }
 
 // MissingTriggers returns the DDL of the triggers that the tables need and do not have.
 func (s *Store) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
-	return tables.Missing(ctx, catalog{s}, list)
+	return tables.Missing(ctx, catalog{store: s}, list)
 }
 
 // InstallTriggers creates the missing triggers.
 func (s *Store) InstallTriggers(ctx context.Context, list []store.Table) error {
-	return tables.Install(ctx, catalog{s}, list)
+	return tables.Install(ctx, catalog{store: s, onWriter: true}, list)
 }
 
 // UnusedTriggers returns the DDL that drops the triggers which the tables do not need.
 func (s *Store) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
-	return tables.Unused(ctx, catalog{s}, list)
+	return tables.Unused(ctx, catalog{store: s}, list)
 }
 
 // DropTriggers drops the store's triggers, except those that the given tables need.
 func (s *Store) DropTriggers(ctx context.Context, keep []store.Table) error {
-	return tables.Drop(ctx, catalog{s}, keep)
+	return tables.Drop(ctx, catalog{store: s}, keep)
 }
 
 // catalog implements tables.Catalog.
-type catalog struct{ store *Store }
+type catalog struct {
+	store *Store
+	// onWriter is for reads between changes of the schema. Each reader would parse the whole schema again after each change.
+	onWriter bool
+}
 
 const (
 	describeTable = `SELECT name, type, EXISTS (SELECT 1 FROM pragma_table_xinfo(?1) c WHERE c.name = ?2 COLLATE NOCASE)
 FROM pragma_table_list(?1) WHERE schema = 'main'`
 
 	listTriggers = `SELECT name, tbl_name FROM sqlite_schema WHERE type = 'trigger' ORDER BY tbl_name, name`
+	findTrigger  = `SELECT name FROM sqlite_schema WHERE type = 'trigger' AND name = ?1 AND tbl_name = ?2`
 
 	// uniqueConditions returns, for the primary key and each complete unique index on columns, a condition that finds the row with
 	// which NEW conflicts. An INTEGER PRIMARY KEY has no index.
@@ -179,8 +184,8 @@ func (d definer) named(name, text string) tables.Definition {
 }
 
 func (c catalog) Works(ctx context.Context, d tables.Definition) (bool, error) {
-	installed, err := c.List(ctx)
-	return slices.ContainsFunc(installed, func(i tables.Installed) bool { return i.ID == d.ID }), err
+	found, err := c.query(ctx, findTrigger, d.Name, d.On)
+	return len(found) > 0, err
 }
 
 func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) {
@@ -207,7 +212,8 @@ func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
 }
 
 func (c catalog) query(ctx context.Context, text string, args ...any) (rows [][]string, err error) {
-	err = c.store.readOn(ctx, c.store.readers, "read the schema", func(reader *conn) error {
+	const doing = "read the schema"
+	read := func(reader *conn) error {
 		ctx := context.WithoutCancel(ctx)
 		// Pragmas answer from the connection's copy of the schema. Reading a table refreshes it.
 		if _, err := reader.queryValue(ctx, "SELECT 1 FROM sqlite_schema"); err != nil {
@@ -217,6 +223,11 @@ func (c catalog) query(ctx context.Context, text string, args ...any) (rows [][]
 			rows, err = lend.Texts(ctx, tx, text, args...)
 			return err
 		})
-	})
+	}
+	if c.onWriter {
+		err = translate(doing, c.store.withWriter(ctx, read))
+	} else {
+		err = c.store.readOn(ctx, c.store.readers, doing, read)
+	}
 	return rows, err
 }
