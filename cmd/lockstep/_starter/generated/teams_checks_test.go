@@ -138,7 +138,7 @@ func TestTeamRuleNeedsNoSecondConnectionAndSurvivesAnOutage(t *testing.T) {
 
 func TestTeamIsReachedFromTheStartPageAndTheSwitcher(t *testing.T) {
 	s, ada, ben := openTeamSite(t)
-	want(t, "with one team", ada.Load("/").URL(), "/teams/acme/clients")
+	want(t, "with one team", ada.Load("/").URL(), "/teams/acme/customers")
 	s.join("ben", "beta", "owner")
 	want(t, "with two teams", ben.Load("/").Text("h1"), "Teams")
 	s.post(ben, "/teams/beta/memberships", `{"email": "ada@example.com"}`)
@@ -148,7 +148,7 @@ func TestTeamIsReachedFromTheStartPageAndTheSwitcher(t *testing.T) {
 	page.Goto(page.Find("#switch-to-beta")[0].Attr("href"))
 	want(t, "after a switch", page.URL(), "/teams/beta/deals")
 	want(t, "current items of the menu", len(page.Find("#menu [aria-current]")), 1)
-	want(t, "unknown section", ben.Load("/teams/beta?section=/../../ops").URL(), "/teams/beta/clients")
+	want(t, "unknown section", ben.Load("/teams/beta?section=/../../ops").URL(), "/teams/beta/customers")
 }
 
 func TestTeamPageWithOnlyAnActorEndsAfterARemovalBySQL(t *testing.T) {
@@ -208,4 +208,27 @@ func TestMembersWithEqualNamesCanBeToldApart(t *testing.T) {
 	form := ada.Get("/teams/acme/deals?new=1").Form("dialog form").Fill("title", "Tea")
 	form.Choose("seller_id", "al", "Alex (ben@example.com)").Press("Add deal")
 	want(t, "deals of ben", s.count(`deals JOIN users u ON u.id = seller_id WHERE u.email = 'ben@example.com'`), 1)
+}
+
+func TestReminderFindsTheUsualSlips(t *testing.T) {
+	for _, slip := range []string{
+		`SELECT 1 FROM users u JOIN deals d ON d.seller_id = u.id`,
+		`SELECT 1 FROM deals d JOIN clients c ON c.team_id = d.team_id`,
+		`select team_id from deals`,
+		`update deals d set title = $1`,
+		"-- the newest\nSELECT 1 FROM deals",
+		` FROM deals WHERE id = $1`,
+		`INSERT INTO deals (id, team_id) SELECT $1, $2 FROM deals WHERE id = $3`,
+	} {
+		want(t, slip, lacksTeam(slip, []string{"deals"}), true)
+	}
+	for _, text := range []string{
+		`SELECT 1 FROM deals d WHERE d.team_id = ANY($1)`,
+		`INSERT INTO deals (id, team_id, title) VALUES ($1, $2, $3)`,
+		`(SELECT title FROM deals WHERE id = s.deal_id AND team_id = s.team_id)`,
+		`LEFT JOIN deals d ON d.id = s.deal_id`,
+		`You may not update deals.`,
+	} {
+		want(t, text, lacksTeam(text, []string{"deals"}), false)
+	}
 }

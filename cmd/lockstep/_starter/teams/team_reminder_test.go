@@ -31,25 +31,34 @@ func teamTables(t *testing.T) []string {
 	return strings.Split(names, ",")
 }
 
-// This test sees only whole statements that are one string in this package. It looks for team_id in a comparison with an argument, or in
-// the columns of an INSERT.
+var (
+	sqlPattern = regexp.MustCompile(`(?s)\b(FROM|UPDATE|INTO)\b|\bselect\b.+\bfrom\b|\bupdate\b.+\bset\b|\binsert into\b|\bdelete from\b`)
+	// A statement names its team if it compares team_id with an argument, or inserts a value for it. A subquery can compare two tables.
+	teamPattern = regexp.MustCompile(`(?i)\bteam_id"?\s*(=|=\s*ANY\s*\(|IN\s*\()\s*[$?]|\bteam_id\b[^()]*\)\s*VALUES|` +
+		`\(SELECT .*\bteam_id = \w+\.team_id|-- all teams`)
+)
+
+// lacksTeam reports whether a text is SQL that uses one of the tables, and does not name its team.
+func lacksTeam(text string, tables []string) bool {
+	usesTable := `(?i)\b(FROM|JOIN|UPDATE|INTO)\s+"?(` + strings.Join(tables, "|") + `)\b`
+	return sqlPattern.MatchString(text) && !teamPattern.MatchString(text) && regexp.MustCompile(usesTable).MatchString(text)
+}
+
+// This test looks at each string of this package alone.
 func TestStatementsNameTheirTeam(t *testing.T) {
-	usesTable := regexp.MustCompile(`(?i)\b(FROM|JOIN|UPDATE|INTO)\s+"?(` + strings.Join(teamTables(t), "|") + `)\b`)
-	isStatement := regexp.MustCompile(`^.\s*(SELECT|INSERT|UPDATE|DELETE|WITH|select|insert into|update \w+ set|delete from|with)\b`)
-	namesTeam := regexp.MustCompile(`(?i)\bteam_id"?\s*(=|IN\s*\()\s*[$?]|INTO[^()]+\([^)]*\bteam_id\b|-- all teams`)
+	tables := teamTables(t)
 	files, err := filepath.Glob("*.go")
 	must(t, err)
 	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
+		if strings.HasSuffix(file, "_test.go") || strings.HasSuffix(file, "_templ.go") {
 			continue
 		}
 		positions := token.NewFileSet()
 		code, err := parser.ParseFile(positions, file, nil, 0)
 		must(t, err)
 		for node := range ast.Preorder(code) {
-			text, ok := node.(*ast.BasicLit)
-			if ok && isStatement.MatchString(text.Value) && usesTable.MatchString(text.Value) && !namesTeam.MatchString(text.Value) {
-				t.Errorf(`%s: add team_id to this statement, or "-- all teams": %s`, positions.Position(text.Pos()), text.Value)
+			if text, ok := node.(*ast.BasicLit); ok && lacksTeam(text.Value, tables) {
+				t.Errorf(`%s: add "team_id = $1" to this statement, or "-- all teams": %s`, positions.Position(text.Pos()), text.Value)
 			}
 		}
 	}

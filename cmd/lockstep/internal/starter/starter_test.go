@@ -92,7 +92,7 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 }
 
 // teamsRevisions has the digest of each revision of the files of teams, from 1.
-var teamsRevisions = []string{"2d9ed2c6c66d"}
+var teamsRevisions = []string{"4b92d5609af0"}
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {
 	today := loadTeams(t)
