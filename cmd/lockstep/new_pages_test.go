@@ -73,6 +73,7 @@ func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
 	t.Parallel()
 	s := newStarterShell(t)
 	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")
+	s.run("go tool lockstep generate rooms name:string && go test -skip DaysPass .")
 	s.run("go tool lockstep generate --team members name:string && go test -skip DaysPass .")
 }
 
