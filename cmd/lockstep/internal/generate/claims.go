@@ -16,7 +16,7 @@ func identifier(name string) claim { return claim("the identifier " + name) }
 // registrars says what the first text among the arguments of a function names. A method has no receiver here.
 var registrars = map[string]string{
 	"actors.Define":         "the actor type or live query",
-	"actors.Job":       "the job",
+	"actors.Job":            "the job",
 	"livequery.New":         "the actor type or live query",
 	"table.ChoicesOf":       "the actor type or live query",
 	"table.TeamChoicesOf":   "the actor type or live query",
