@@ -239,6 +239,7 @@ func openCustomers(db *database, withKey bool) (*app, *webtest.Page) {
 	a := db.start(mine)
 	p := a.open(content...)
 	a.wantReads(600)
+	pass(time.Second / 10) // the first poll of a counter cannot tell which keys have changed
 	return a, p
 }
 
@@ -248,9 +249,7 @@ func TestKeyLimitsReadsToTheViewersOfChangedRows(t *testing.T) {
 		db.exec("UPDATE orders SET customer_id = 2 WHERE id = 1")
 		pass(2 * time.Second)
 		wantText(t, p, "3 paid Ada; 1 open Bob; 2 open Bob;")
-		if reads := a.store.reads.Load(); reads > 20 {
-			t.Errorf("a change for two of 600 customers caused %d reads", reads)
-		}
+		a.wantReads(2)
 	})
 }
 

@@ -25,6 +25,7 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/servertest"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -124,7 +125,14 @@ func onAllDatabases(t *testing.T, test func(*testing.T, *database)) {
 }
 
 func onDatabase(t *testing.T, dialect string, test func(*testing.T, *database)) {
+	pooled := dialect == "pgbouncer"
+	if pooled {
+		dialect = "postgres"
+	}
 	driver, dsn := createDatabase(t, dialect)
+	if pooled {
+		dsn = servertest.PgBouncer(t, dsn) + " default_query_exec_mode=exec"
+	}
 	synctest.Test(t, func(t *testing.T) {
 		other := dsn
 		if dialect == "sqlite" {
@@ -176,6 +184,7 @@ func (db *database) openStore(ctx context.Context) (store.Store, error) {
 type watchedStore struct {
 	store.Store
 	store.RowWriter
+	store.ExactKeys
 	reads, polls atomic.Int64
 	down         atomic.Bool
 }
@@ -219,7 +228,7 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 	t := db.t
 	s, err := db.openStore(t.Context())
 	must(t, err)
-	a := &app{t: t, store: &watchedStore{Store: s, RowWriter: s.(store.RowWriter)}, mux: http.NewServeMux()}
+	a := &app{t: t, store: &watchedStore{Store: s, RowWriter: s.(store.RowWriter), ExactKeys: s.(store.ExactKeys)}, mux: http.NewServeMux()}
 	cfg.Types, cfg.Logger = append(cfg.Types, orders, oneOrder), slog.New(slog.NewTextHandler(&a.log, nil))
 	a.rt, err = runtime.Open(t.Context(), a.store, cfg)
 	must(t, err)

@@ -20,25 +20,35 @@ type Trigger struct {
 
 // Triggers returns the DDL of all triggers that this program's live queries need, for a migration. It changes nothing.
 func (a Admin) Triggers(ctx context.Context) ([]Trigger, error) {
-	return a.listTriggers(ctx, a.rt.store.Triggers)
+	return a.listTriggers(ctx, func() ([]store.Trigger, error) { return a.rt.store.Triggers(ctx, a.rt.queries.Tables()) })
 }
 
-// MissingTriggers is like Triggers, but omits the triggers that are installed, enabled and up to date.
+// MissingTriggers is like Triggers, but omits the triggers that are installed, enabled and up to date. It also omits a key that
+// has the triggers of release 0.5, because these still count each change. Doctor names such tables.
 func (a Admin) MissingTriggers(ctx context.Context) ([]Trigger, error) {
-	return a.listTriggers(ctx, a.rt.store.MissingTriggers)
+	return a.listTriggers(ctx, func() ([]store.Trigger, error) {
+		found, err := a.rt.queries.InspectTriggers(ctx)
+		return found.Missing, err
+	})
 }
 
 // UnusedTriggers returns the DDL that drops the triggers which this program does not need. Another program on the same database may
 // still need them. It changes nothing.
 func (a Admin) UnusedTriggers(ctx context.Context) ([]Trigger, error) {
-	return a.listTriggers(ctx, a.rt.store.UnusedTriggers)
+	return a.listTriggers(ctx, func() ([]store.Trigger, error) {
+		keep, err := a.rt.queries.NeededTriggers(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return a.rt.store.UnusedTriggers(ctx, keep)
+	})
 }
 
-func (a Admin) listTriggers(ctx context.Context, list func(context.Context, []store.Table) ([]store.Trigger, error)) ([]Trigger, error) {
+func (a Admin) listTriggers(ctx context.Context, list func() ([]store.Trigger, error)) ([]Trigger, error) {
 	if err := a.may(ctx, "list", "trigger", ""); err != nil {
 		return nil, err
 	}
-	found, err := list(ctx, a.rt.queries.Tables())
+	found, err := list()
 	if err != nil {
 		return nil, fmt.Errorf("list triggers: %w", err)
 	}
@@ -52,19 +62,23 @@ func (a Admin) listTriggers(ctx context.Context, list func(context.Context, []st
 // DropTriggers drops all of Lockstep's triggers, and returns the tables that had some. Pages then follow these tables only by the Every
 // of their queries. After an error, some triggers may have been dropped.
 func (a Admin) DropTriggers(ctx context.Context) (tables []string, err error) {
-	return a.dropTriggers(ctx, "all", nil)
+	return a.dropTriggers(ctx, "all", func(context.Context) ([]store.Table, error) { return nil, nil })
 }
 
 // DropUnusedTriggers is like DropTriggers, but keeps the triggers that this program needs.
 func (a Admin) DropUnusedTriggers(ctx context.Context) (tables []string, err error) {
-	return a.dropTriggers(ctx, "unused", a.rt.queries.Tables())
+	return a.dropTriggers(ctx, "unused", a.rt.queries.NeededTriggers)
 }
 
-func (a Admin) dropTriggers(ctx context.Context, detail string, keep []store.Table) ([]string, error) {
+func (a Admin) dropTriggers(ctx context.Context, detail string, needed func(context.Context) ([]store.Table, error)) ([]string, error) {
 	x := action[[]string]{
 		name: "drop", resource: "trigger", detail: detail, input: detail, summary: func(tables []string) string { return strings.Join(tables, ", ") },
 	}
 	return act(ctx, a, x, func() ([]string, error) {
+		keep, err := needed(ctx)
+		if err != nil {
+			return nil, fmt.Errorf("drop triggers: %w", err)
+		}
 		unused, err := a.rt.store.UnusedTriggers(ctx, keep)
 		if err == nil {
 			err = a.rt.store.DropTriggers(ctx, keep)
@@ -80,24 +94,46 @@ func (a Admin) dropTriggers(ctx context.Context, detail string, keep []store.Tab
 	})
 }
 
-// checkTriggers names the tables whose changes are not counted (Q14). A program that follows no table does not have this check.
+// checkTriggers names the tables whose changes are not counted (Q14), or else those that have the triggers of release 0.5. A program that
+// follows no table does not have this check.
 func (a Admin) checkTriggers(ctx context.Context, r *Report) {
-	tables := slices.DeleteFunc(a.rt.queries.Tables(), store.Table.IsTopic)
-	if len(tables) == 0 {
+	if len(slices.DeleteFunc(a.rt.queries.Tables(), store.Table.IsTopic)) == 0 {
 		return
 	}
-	missing, err := a.rt.store.MissingTriggers(ctx, tables)
-	var names []string
-	for _, t := range missing {
-		names = append(names, fmt.Sprintf("%s (%s)", t.Table, cmp.Or(t.Problem, `run what "admin triggers" prints`)))
+	found, err := a.rt.queries.InspectTriggers(ctx)
+	var superseded []store.Table
+	if err == nil {
+		superseded, err = a.rt.queries.WithOldTriggers(ctx, found.Exact)
 	}
-	slices.Sort(names)
+	var missing []string
+	for _, t := range found.Missing {
+		missing = append(missing, fmt.Sprintf("%s (%s)", t.Table, cmp.Or(t.Problem, `run what "admin triggers" prints`)))
+	}
 	switch {
 	case err != nil:
 		r.add("triggers", Skip, "%v", err)
-	case len(names) > 0:
-		r.add("triggers", Warn, "pages show changes late, because these tables have no triggers: %s", strings.Join(slices.Compact(names), ", "))
+	case len(missing) > 0:
+		r.add("triggers", Warn, "pages show changes late, because these tables have no triggers: %s", joinSorted(missing))
+	case len(found.Outdated) > 0:
+		r.add("triggers", Warn, `a change also reads the pages of other keys, because the triggers of %s are outdated: `+
+			`once this build is deployed, set Config.InstallTriggers or run what "admin triggers" prints`, tableNames(found.Outdated))
+	case len(superseded) > 0:
+		r.add("triggers", Warn, `writes to %s are slower than necessary, because outdated triggers are left: `+
+			`once no process of Lockstep 0.5 or earlier runs, run what "admin triggers --unused" prints`, tableNames(superseded))
 	default:
 		r.add("triggers", Pass, "every table of a live query has its triggers")
 	}
+}
+
+func tableNames(tables []store.Table) string {
+	var names []string
+	for _, t := range tables {
+		names = append(names, t.Name)
+	}
+	return joinSorted(names)
+}
+
+// joinSorted lists each name once.
+func joinSorted(names []string) string {
+	return strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), ", ")
 }

@@ -50,3 +50,11 @@ func (m *moved) UnusedTriggers(ctx context.Context, tables []store.Table) ([]sto
 func (m *moved) DropTriggers(ctx context.Context, keep []store.Table) error {
 	return m.at().DropTriggers(ctx, keep)
 }
+
+func (m *moved) Fingerprint(t store.Table, key string) string {
+	return m.at().(store.ExactKeys).Fingerprint(t, key)
+}
+
+func (m *moved) ChangedKeys(ctx context.Context, since map[string]store.KeyChanges) (map[string]store.KeyChanges, error) {
+	return m.at().(store.ExactKeys).ChangedKeys(ctx, since)
+}

@@ -17,7 +17,7 @@ import (
 // snapshots with the same sum of a table's counters contain the same rows (Q2, Q3).
 type Tables interface {
 	// CountersOf returns the names of the counters whose sum follows a table. If the table has a Key, the sum follows the rows with
-	// that key value (an integer, a text or a UUID, as text) and about one in 256 of the others. It executes no statement.
+	// that key value (an integer, a text or a UUID, as text), and those of the other keys that share its counter. It executes no statement.
 	CountersOf(t Table, key string) []string
 	// Counters reads counters and the clock in one statement.
 	Counters(ctx context.Context, names []string) (Counters, error)
@@ -53,6 +53,9 @@ type Table struct {
 	Name string
 	// Key is the column by whose value changes are counted, or empty.
 	Key string
+	// Exact selects the triggers and counters that report which keys have changed. It needs a Key, and a store with ExactKeys. The runtime
+	// sets it whenever it can. Without it, the keys are spread over 256 counters, as in release 0.5.
+	Exact bool
 }
 
 // IsTopic reports whether t names a topic and not a table.

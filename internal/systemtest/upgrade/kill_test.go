@@ -45,7 +45,7 @@ func TestU3_UpgradeThatIsKilledAtAnyStatementIsCompleted(t *testing.T) {
 		// The migrations that only add come after the upgrade, and a release can run without them.
 		ofFormat2 := func(db *database) string {
 			return fmt.Sprint(slices.DeleteFunc(db.tables(t), func(name string) bool {
-				return name == "lockstep_additive_schema_migrations" || name == "lockstep_writes"
+				return name == "lockstep_additive_schema_migrations" || name == "lockstep_writes" || name == "lockstep_key_changes"
 			}))
 		}
 		untouched, kills, marked := db.tables(t), 0, 0

@@ -17,11 +17,16 @@ var laterRows = map[string]string{
 	"lockstep_writes":       "(id, digest, expires_at, result) VALUES ('later', '', 9000000000000000, 'null')",
 }
 
-// upgradeAndUse upgrades the database, and adds laterRows.
+// upgradeAndUse upgrades the database, and adds laterRows and a counter of keys.
 func (db *database) upgradeAndUse(t *testing.T) {
 	check(t, openStore(t.Context(), db))
 	for table, row := range laterRows {
 		db.exec(t, "INSERT INTO "+table+" "+row)
+	}
+	if db.dialect == "sqlite" {
+		db.exec(t, "INSERT INTO lockstep_key_changes VALUES ('later', 1, '')")
+	} else {
+		db.exec(t, "INSERT INTO lockstep_key_changes VALUES ('later', 0, 1, '')")
 	}
 }
 
@@ -92,6 +97,17 @@ func TestU8_UpgradeRefusesTablesThatARestoreHasLeft(t *testing.T) {
 	})
 }
 
+func TestU8_BackupOf05OverMigration4NamesTheTableOfKeys(t *testing.T) {
+	t.Parallel()
+	onEachDatabase(t, func(t *testing.T, db *database) {
+		release05.load(t, db)
+		db.upgradeAndUse(t)
+		db.exec(t, "DELETE FROM lockstep_additive_schema_migrations WHERE version = 4")
+		dropAsSuggested(t, db, []string{"lockstep_key_changes"})
+		check(t, openStore(t.Context(), db))
+	})
+}
+
 // The backup is from before migration 3. A later migration meets this state if its backup has the table of additive versions.
 func TestU8_MigrationRefusesATableThatARestoreHasLeft(t *testing.T) {
 	t.Parallel()
@@ -100,7 +116,7 @@ func TestU8_MigrationRefusesATableThatARestoreHasLeft(t *testing.T) {
 		db.upgradeAndUse(t)
 		db.exec(t, "DELETE FROM lockstep_additive_schema_migrations")
 		checkRefusal(t, t.Context(), db, "lockstep_writes")
-		dropAsSuggested(t, db, []string{"lockstep_writes"})
+		dropAsSuggested(t, db, []string{"lockstep_writes", "lockstep_key_changes"})
 		check(t, openStore(t.Context(), db))
 		equal(t, "keys of writes", db.texts(t, "SELECT id FROM lockstep_writes"), nil)
 	})

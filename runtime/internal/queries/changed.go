@@ -23,7 +23,9 @@ func (e *Engine) Changed(ctx context.Context, of []actors.Address) ([]actors.Add
 	defer e.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(of), func(a actors.Address) bool {
 		r := counted[a]
-		return r != nil && r.sum == sumOf(counters, r.counters)
+		return r != nil && len(r.watches) > 0 && !slices.ContainsFunc(r.watches, func(w *watch) bool {
+			return !w.isUnchanged(w.has, counters.Sums[w.counter.name])
+		})
 	}), nil
 }
 
@@ -31,12 +33,11 @@ func (e *Engine) Changed(ctx context.Context, of []actors.Address) ([]actors.Add
 func (e *Engine) counted(of []actors.Address) (results map[actors.Address]*result, names []string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	lacksTriggers := func(table string) bool { return slices.Contains(e.triggers.missing, table) }
 	results = map[actors.Address]*result{}
 	for _, a := range of {
 		r := e.results[a]
-		if r != nil && r.snapshot.Digest != "" && len(r.counters) > 0 && !slices.ContainsFunc(r.query.LiveQuery.Tables, lacksTriggers) {
-			results[a], names = r, append(names, r.counters...)
+		if r != nil && r.snapshot.Digest != "" && len(r.watches) > 0 && !r.lacksTriggers() {
+			results[a], names = r, append(names, counterNames(r.watches)...)
 		}
 	}
 	slices.Sort(names)

@@ -3,8 +3,9 @@
 // The [Engine] keeps one result for each query and value of its parameters. A goroutine owns the result and does all its reads, one after
 // another, so the snapshots of a result have an order and any number of viewers share each read (result.go).
 //
-// Triggers count the changes of each table. A read notes the sum of its counters, in the same transaction as its rows. While pages follow
-// results, one statement polls all their counters, and a result whose sum differs is read again (poll.go).
+// Triggers count the changes of each table. A read notes the sums of its counters, in the same transaction as its rows. While pages follow
+// results, one statement polls all counters, and a second one asks which keys the changed counters have counted (poll.go). Each counter
+// knows its results by their keys, so a poll visits only those that it concerns (counters.go).
 //
 // A result gets a new revision if its content has changed. The revision is the time of that read, not the sum: rows can also change
 // without being counted, and equal revisions must mean equal rows.
@@ -44,24 +45,34 @@ type Engine struct {
 	Rates rates.Set // of the reads
 
 	cfg      Config
+	exact    store.ExactKeys // cfg.Store, or nil
 	ctx      context.Context // of reads: has no values, and ends with Close
 	cancel   context.CancelFunc
 	running  sync.WaitGroup
 	queries  atomic.Pointer[map[string]*Query] // by name; Add replaces the map
 	triggers triggers
+	advice   advice
 	pollNow  chan struct{} // see Written
 
 	mu           sync.Mutex // also guards the fields of results and queries that say so
 	results      map[actors.Address]*result
-	followed     int   // results with followers
-	polling      bool  // a goroutine polls the counters
-	writes       int64 // calls of Written
-	polledWrites int64 // of those, before the last poll
+	counters     map[string]*counter  // that the results watch, by name
+	fresh        map[*result]struct{} // results for the next poll to visit: their read has ended since the last poll began
+	followed     int                  // results with followers
+	watching     int                  // of those, the results with counters
+	polling      bool                 // a goroutine polls the counters
+	writes       int64                // calls of Written
+	polledWrites int64                // of those, before the last poll
+	seenWrites   int64                // of those, before the last poll that has succeeded
 }
 
 // New returns an engine without queries. It starts nothing.
 func New(cfg Config) *Engine {
-	e := &Engine{cfg: cfg, results: map[actors.Address]*result{}, triggers: newTriggers(), pollNow: make(chan struct{}, 1)}
+	e := &Engine{
+		cfg: cfg, triggers: newTriggers(), pollNow: make(chan struct{}, 1),
+		results: map[actors.Address]*result{}, counters: map[string]*counter{}, fresh: map[*result]struct{}{},
+	}
+	e.exact, _ = cfg.Store.(store.ExactKeys)
 	e.ctx, e.cancel = context.WithCancel(context.Background())
 	e.queries.Store(&map[string]*Query{})
 	return e
@@ -92,7 +103,7 @@ func (e *Engine) Add(g Group) error {
 		if other := all[def.Name]; other != nil && other.Definition != def {
 			problems = append(problems, fmt.Errorf("two live queries are named %q", def.Name))
 		}
-		all[def.Name] = newQuery(def, g, slots)
+		all[def.Name] = newQuery(def, g, slots, e.exact != nil)
 		problems = append(problems, all[def.Name].check())
 	}
 	if err := errors.Join(problems...); err != nil {
@@ -179,11 +190,11 @@ func (e *Engine) Follow(a actors.Address, receive func(actors.Snapshot), failing
 	}
 	f := &follower{receive, failing}
 	r.addFollower(f)
-	if len(r.counters) > 0 && !e.polling {
+	if len(r.watches) > 0 && !e.polling {
 		e.polling = true
 		e.running.Go(e.poll)
 	}
-	if len(r.ruleCounters) > 0 {
+	if r.query.hasRuleTables() {
 		e.checkTriggersAfterIdle()
 	}
 	return sync.OnceFunc(func() {
@@ -205,13 +216,12 @@ func (e *Engine) result(a actors.Address) (*result, error) {
 	if q == nil {
 		return nil, &actors.UnknownType{Type: a.Type}
 	}
-	counters, ruleCounters, err := q.counters(e.cfg.Store, a.ID)
+	keys, err := q.keys(a.ID)
 	if err != nil {
 		return nil, err
 	}
-	r := &result{
-		engine: e, query: q, address: a, counters: counters, ruleCounters: ruleCounters, wake: make(chan struct{}, 1), next: newSharedRead(),
-	}
+	r := &result{engine: e, query: q, address: a, keys: keys, wake: make(chan struct{}, 1), next: newSharedRead()}
+	r.watchTables()
 	e.results[a] = r
 	e.running.Go(r.run)
 	return r, nil

@@ -2,7 +2,6 @@ package queries
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -17,15 +16,16 @@ const (
 	// a faster stream, or one with expensive reads, ten times a second.
 	writeCharge = 25 * time.Millisecond
 	pollCredit  = 250 * time.Millisecond
-	// manyReads is the number of reads of one query after one change beyond which the log recommends a key.
-	manyReads = 500
 )
 
-// polled is a result whose counters are polled.
-type polled struct {
-	result *result
-	next   *sharedRead // of the result before the poll: if it has another one afterwards, its own sum may be newer than the poll's
-	writes int64       // of the engine before the poll
+// round is one poll.
+type round struct {
+	counters  map[*counter]store.KeyChanges // the answers of the poll before, and then those of this one
+	names     []string                      // of the counters, sorted
+	withKeys  map[*counter]bool             // true for those whose keys are needed even if their sum is the same
+	visit     map[*result]struct{}          // at first, the results whose reads have ended before the poll began
+	writes    int64                         // of the engine before the poll
+	newWrites int64                         // of those, since the poll before
 }
 
 // Written reports that a process has committed changes to the application's tables. The counters are polled at once, unless writes are too
@@ -42,7 +42,10 @@ func (e *Engine) MayLackWrite(a actors.Address) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	r := e.results[a]
-	return r != nil && len(r.counters) > 0 && r.writes != e.writes
+	if r == nil || len(r.watches) == 0 || r.writes == e.writes {
+		return false
+	}
+	return e.seenWrites != e.writes || r.isBehind() || r.lacksTriggers()
 }
 
 // poll compares the counters with the results until no page follows a table.
@@ -60,14 +63,12 @@ func (e *Engine) poll() {
 			return
 		}
 		began := time.Now()
-		results, names, writes := e.beginPoll()
-		if len(names) == 0 {
+		p := e.beginPoll()
+		if p == nil {
 			return
 		}
-		ctx, cancel := context.WithTimeout(e.ctx, readTimeout)
-		counters, err := e.cfg.Store.Counters(ctx, names)
-		cancel()
-		if err != nil {
+		if err := e.readCounters(p); err != nil {
+			e.abandonPoll(p)
 			if !failing && e.ctx.Err() == nil {
 				e.cfg.Logger.Warn("could not poll for changes of tables, will keep trying", "error", err)
 			}
@@ -79,67 +80,123 @@ func (e *Engine) poll() {
 			e.cfg.Logger.Info("could poll for changes of tables again")
 			e.retryFailed()
 		}
-		reads, cost := e.compare(results, counters)
-		e.recommendKeys(reads)
+		found, cost := e.compare(p)
+		e.advice.recommendKeys(e.cfg.Logger, found)
 		if charged.Before(began) {
 			charged = began
 		}
-		charged = charged.Add(min(max(time.Duration(writes)*writeCharge, pauseFactor*cost), pollEvery))
+		charged = charged.Add(min(max(time.Duration(p.newWrites)*writeCharge, pauseFactor*cost), pollEvery))
 	}
 }
 
-// beginPoll returns the results to compare, the names of all followed counters, and the number of writes since the last poll. If there are
-// no names, the polling has ended.
-func (e *Engine) beginPoll() (results []polled, names []string, writes int64) {
+// beginPoll returns the next poll, or nil if the polling has ended.
+func (e *Engine) beginPoll() *round {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	select {
 	case <-e.pollNow: // this poll serves it
 	default:
 	}
-	writes, e.polledWrites = e.writes-e.polledWrites, e.writes
-	set := map[string]bool{}
-	for _, r := range e.results {
-		if len(r.followers) == 0 {
-			continue
+	newWrites := e.writes - e.polledWrites
+	e.polledWrites = e.writes
+	if e.polling = e.watching > 0; !e.polling {
+		for _, c := range e.counters { // no poll would notice a restore meanwhile
+			c.polled, c.last = false, store.KeyChanges{}
 		}
-		for _, name := range r.counters {
-			set[name] = true
-		}
-		if !r.reading && r.failures == 0 {
-			results = append(results, polled{r, r.next, e.writes})
-		} else if len(r.ruleCounters) > 0 {
-			results = append(results, polled{result: r}) // without next, only its rights are compared
+		return nil
+	}
+	p := &round{counters: map[*counter]store.KeyChanges{}, withKeys: map[*counter]bool{}, visit: e.fresh, writes: e.writes, newWrites: newWrites}
+	e.fresh = map[*result]struct{}{}
+	for name, c := range e.counters {
+		p.counters[c], p.names = c.last, append(p.names, name)
+		if c.hasKeys() {
+			p.withKeys[c] = c.last.State == nil
 		}
 	}
-	e.polling = len(set) > 0
-	return results, slices.Sorted(maps.Keys(set)), writes
+	return p
 }
 
-// compare plans a read for each result whose counters have changed. It returns how many there are for each query, and how long the last
-// reads of these results took.
-func (e *Engine) compare(results []polled, counters store.Counters) (reads map[*Query]int, cost time.Duration) {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	reads = map[*Query]int{}
-	for _, p := range results {
-		p.result.pollRights(counters)
-		switch r := p.result; {
-		case r.next != p.next:
-		case sumOf(counters, r.counters) != r.sum:
-			if r.readBy(r.pauseEnd) {
-				reads[r.query]++
-				cost += r.took
-			}
-		case r.lacksTriggers():
-			if r.writes != p.writes && r.readBy(r.pauseEnd) {
-				cost += r.took
-			}
-		default:
-			r.writes = p.writes
+// readCounters reads the sums of all counters, and then the keys of those that have changed.
+func (e *Engine) readCounters(p *round) error {
+	ctx, cancel := context.WithTimeout(e.ctx, readTimeout)
+	defer cancel()
+	slices.Sort(p.names)
+	counters, err := e.cfg.Store.Counters(ctx, p.names)
+	if err != nil {
+		return err
+	}
+	since := map[string]store.KeyChanges{}
+	for c, last := range p.counters {
+		isNew, hasKeys := p.withKeys[c]
+		if sum := counters.Sums[c.name]; hasKeys && (isNew || sum != last.Sum) {
+			since[c.name] = last
+		} else if sum != last.Sum {
+			p.counters[c] = store.KeyChanges{Sum: sum}
 		}
 	}
-	return reads, cost
+	if len(since) == 0 {
+		return nil
+	}
+	changes, err := e.exact.ChangedKeys(ctx, since)
+	for c := range p.withKeys {
+		if now, ok := changes[c.name]; ok {
+			p.counters[c] = now
+		}
+	}
+	return err
+}
+
+// abandonPoll ends a poll that has failed. The database may be restored or replaced before the next one, and so lose commits that no poll
+// has seen. Therefore the results that were read since the last poll are read again.
+func (e *Engine) abandonPoll(p *round) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for r := range p.visit {
+		if len(r.watches) > 0 { // it has not ended
+			e.fresh[r] = struct{}{}
+		}
+	}
+	for r := range e.fresh {
+		r.forgetSums()
+	}
+}
+
+// compare plans a read for each result that may lack a change. It returns the reads that tables without a key have caused, and how long
+// the last reads of all these results took.
+func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for c, now := range p.counters {
+		c.advance(now, func(w *watch) { p.visit[w.result] = struct{}{} })
+	}
+	if e.seenWrites != p.writes {
+		e.seenWrites = p.writes
+		e.visitUncounted(p)
+	}
+	found = causes{}
+	for r := range p.visit {
+		if _, readMeanwhile := e.fresh[r]; !readMeanwhile && r.isAhead() { // the database was set back
+			r.forgetSums()
+		}
+		r.pollRights()
+		mayLackChange := r.isBehind() || r.lacksTriggers() && r.writes < p.writes
+		if mayLackChange && !r.reading && r.failures == 0 && r.readBy(r.pauseEnd) && len(r.followers) > 0 {
+			found.add(r)
+			cost += r.took
+		}
+	}
+	return found, cost
+}
+
+// visitUncounted adds the results to a poll that have a table without triggers, because any write may have changed it. e.mu is held.
+func (e *Engine) visitUncounted(p *round) {
+	for _, table := range e.triggers.missing {
+		if c := e.counters[table]; c != nil { // all results of a table watch the counter with its name
+			for w := range c.watches[""] {
+				p.visit[w.result] = struct{}{}
+			}
+		}
+	}
 }
 
 // retryFailed ends the wait of results whose last read has failed, because the database answers again.
@@ -150,14 +207,6 @@ func (e *Engine) retryFailed() {
 		if r.failures > 0 {
 			r.failures = 0
 			r.readBy(time.Now())
-		}
-	}
-}
-
-func (e *Engine) recommendKeys(reads map[*Query]int) {
-	for q, n := range reads {
-		if n > manyReads && !q.hasKeyForRows() && !q.keyRecommended.Swap(true) {
-			e.cfg.Logger.Warn("one change caused many reads of a live query: if each reads its own rows, declare that with Query.Key", "query", q.Name, "reads", n)
 		}
 	}
 }

@@ -26,10 +26,9 @@ type Query struct {
 	groupSlots, querySlots chan struct{}
 	backgroundSlots        slotQueue
 
-	tableChecks    tableChecks
-	keyRecommended atomic.Bool
-	slowLogged     atomic.Bool
-	waitLogged     atomic.Bool
+	tableChecks tableChecks
+	slowLogged  atomic.Bool
+	waitLogged  atomic.Bool
 
 	// Guarded by Engine.mu.
 	status        Status
@@ -40,13 +39,14 @@ type Query struct {
 	ruleCountedSince int // see rights.countedSince; guarded by Engine.mu
 }
 
-func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}) *Query {
+func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}, exactKeys bool) *Query {
 	q := &Query{
 		Definition: def, Policy: g.Policy, source: g.Source, groupSlots: groupSlots,
 		querySlots: make(chan struct{}, max(1, cap(groupSlots)*3/4)), backgroundSlots: slotQueue{free: max(1, cap(groupSlots)/2)},
 	}
 	for _, name := range def.LiveQuery.Tables {
-		q.tables = append(q.tables, store.Table{Name: name, Key: def.LiveQuery.Keys[name].Column})
+		key := def.LiveQuery.Keys[name].Column
+		q.tables = append(q.tables, store.Table{Name: name, Key: key, Exact: exactKeys && key != ""})
 	}
 	return q
 }
@@ -62,33 +62,24 @@ func (q *Query) check() error {
 	return errors.Join(problems...)
 }
 
-// counters returns the names of the counters that a result follows, and those of them that concern its rule. id is the JSON of its
-// parameters.
-func (q *Query) counters(db store.Tables, id string) (all, ofRule []string, err error) {
+// keys returns the value of the key for each of the query's tables, or "" if the table has none. id is the JSON of the parameters.
+func (q *Query) keys(id string) ([]string, error) {
 	parameters, err := q.LiveQuery.Decode(id)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	for _, table := range q.tables {
-		key := ""
+	keys := make([]string, len(q.tables))
+	for i, table := range q.tables {
 		if table.Key != "" {
-			if key, err = q.LiveQuery.Keys[table.Name].Value(parameters); err != nil {
-				return nil, nil, err
+			if keys[i], err = q.LiveQuery.Keys[table.Name].Value(parameters); err != nil {
+				return nil, err
 			}
 		}
-		names := db.CountersOf(table, key)
-		all = append(all, names...)
-		if slices.Contains(q.LiveQuery.RuleTables, table.Name) {
-			ofRule = append(ofRule, names...)
-		}
 	}
-	return all, ofRule, nil
+	return keys, nil
 }
 
-// hasKeyForRows reports whether the query has a key for a table other than those of its rule.
-func (q *Query) hasKeyForRows() bool {
-	return slices.ContainsFunc(q.tables, func(t store.Table) bool { return t.Key != "" && !slices.Contains(q.LiveQuery.RuleTables, t.Name) })
-}
+func (q *Query) hasRuleTables() bool { return len(q.LiveQuery.RuleTables) > 0 }
 
 // longWait is the time from which the wait for a slot is logged.
 const longWait = time.Second

@@ -22,14 +22,15 @@ const (
 
 // reading is what one read has returned.
 type reading struct {
-	rows *actors.Rows // nil if the row does not exist
-	sum  int64        // of the result's counters
-	at   time.Time    // by the database's clock, if the read has asked the database
+	rows *actors.Rows     // nil if the row does not exist
+	sums map[string]int64 // of the result's counters
+	at   time.Time        // by the database's clock, if the read has asked the database
 	took time.Duration
 	ran  time.Duration // the part of took in the query's function, without the wait for a connection
 	err  error
 
-	rights rights
+	watches      []*watch // of the result when the read began
+	countedSince int      // see rights.countedSince
 }
 
 // readRows calls the function of a result's query.
@@ -45,11 +46,10 @@ func (e *Engine) readRows(r *result) reading {
 	began := time.Now()
 	var got reading
 	e.mu.Lock()
-	got.rights.countedSince = q.ruleCountedSince
+	got.watches, got.countedSince = r.watches, q.ruleCountedSince
 	e.mu.Unlock()
 	counters, err := read(ctx, r, &got)
-	got.sum, got.at, got.took = sumOf(counters, r.counters), counters.Now, time.Since(began)
-	got.rights.sum = sumOf(counters, r.ruleCounters)
+	got.sums, got.at, got.took = counters.Sums, counters.Now, time.Since(began)
 	if got.ran >= slowRead && q.source == nil && !q.slowLogged.Swap(true) {
 		e.cfg.Logger.Warn("a live query is slow, so its pages show changes late: add an index, or read fewer rows",
 			"query", q.Name, "took", got.ran.Round(time.Millisecond), "limit", readTimeout)
@@ -69,7 +69,7 @@ func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store
 	q := r.query
 	check := e.cfg.Strict || mistake.UnderDev() || q.tableChecks.take()
 	found, err := e.cfg.Store.ReadRows(ctx, store.RowsRead{
-		Counters: r.counters, FindTables: check && slices.ContainsFunc(q.tables, hasTrigger), SQL: q.LiveQuery.SQL,
+		Counters: counterNames(got.watches), FindTables: check && slices.ContainsFunc(q.tables, hasTrigger), SQL: q.LiveQuery.SQL,
 		Read: func(ctx context.Context, tx any) error {
 			return cmp.Or(r.callFunction(ctx, tx, got), ctx.Err()) // a function that ignores rows.Err has returned only some rows
 		},
@@ -88,8 +88,8 @@ func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store
 // readSource reads a query that takes no transaction. The counters come first, so a change during the read causes another one.
 func (e *Engine) readSource(ctx context.Context, r *result, got *reading) (counters store.Counters, err error) {
 	counters.Now = time.Now()
-	if len(r.counters) > 0 {
-		if counters, err = e.cfg.Store.Counters(ctx, r.counters); err != nil {
+	if len(got.watches) > 0 {
+		if counters, err = e.cfg.Store.Counters(ctx, counterNames(got.watches)); err != nil {
 			return counters, err
 		}
 	}
@@ -126,10 +126,3 @@ func (e *Engine) warnAboutTenant(q *Query, tables []string) {
 
 // hasTrigger reports whether t is a real table, and not a name such as "topic:prices".
 func hasTrigger(t store.Table) bool { return !t.IsTopic() }
-
-func sumOf(counters store.Counters, names []string) (sum int64) {
-	for _, name := range names {
-		sum += counters.Sums[name]
-	}
-	return sum
-}

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
+	"math/rand/v2"
 	"slices"
 	"strconv"
 	"time"
@@ -21,6 +22,9 @@ const (
 	firstRetry = time.Second
 	lastRetry  = time.Minute
 
+	// spacing is the average time between the first reads by Every of results that were opened together, if the interval has room for it.
+	spacing = 25 * time.Millisecond
+
 	// Up to maxUnused results without followers are kept for keepUnused. A page that has just loaded, reconnects or polls then subscribes
 	// without a read.
 	keepUnused = 12 * time.Second
@@ -29,13 +33,11 @@ const (
 
 // result is what a query returns for one value of its parameters.
 type result struct {
-	engine   *Engine
-	query    *Query
-	address  actors.Address
-	counters []string
-	wake     chan struct{}
-
-	ruleCounters []string // those of counters whose tables the query's rule reads
+	engine  *Engine
+	query   *Query
+	address actors.Address
+	keys    []string // for the tables of the query
+	wake    chan struct{}
 
 	// Guarded by engine.mu.
 	followers     []*follower
@@ -44,8 +46,8 @@ type result struct {
 	reading       bool            // a read is running
 	snapshot      actors.Snapshot // zero until a read has succeeded
 	rights        rights          // of the snapshot
-	sum           int64           // of the counters at the last successful read
-	writes        int64           // of the engine that the snapshot is known to contain
+	watches       []*watch        // replaced, and never changed
+	writes        int64           // of the engine when the last successful read began
 	failures      int             // since then
 	lastError     error           // of those
 	failingSince  time.Time       // the first of those
@@ -140,6 +142,8 @@ func (r *result) plan() (next step, until time.Time) {
 		return wait, r.lastUsed.Add(keepUnused)
 	}
 	delete(e.results, r.address)
+	delete(e.fresh, r)
+	r.unwatchTables()
 	return end, now
 }
 
@@ -204,23 +208,39 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 		return shared.callers == 0 && r.query.mayLogFailure(now)
 	}
 	pause := max(minPause, pauseFactor*got.ran)
-	r.sum, r.failures, r.pauseEnd = got.sum, 0, now.Add(pause-minPause)
+	r.failures, r.pauseEnd = 0, now.Add(pause-minPause)
 	r.shortPauseEnd = now.Add(min(pause, time.Second))
-	r.due = now.Add(max(pause, r.query.LiveQuery.Every-got.took))
+	r.due = now.Add(max(pause, r.interval()-got.took))
 	r.writes, r.took = shared.writes, got.took
-	if r.writes != r.engine.writes && len(r.followers) > 0 && len(r.counters) > 0 {
-		signal(r.engine.pollNow) // polls skip a result while it is read
+	for _, w := range got.watches {
+		w.has = got.sums[w.counter.name]
 	}
-	r.publish(got)
+	if len(r.watches) > 0 {
+		r.engine.fresh[r] = struct{}{}
+	}
+	if r.writes != r.engine.writes && len(r.followers) > 0 && len(r.watches) > 0 {
+		signal(r.engine.pollNow) // polls plan no read of a result while it is read
+	}
+	r.publish(got.rows, got.at, r.rightsAfterRead(got))
 	r.reportFailing()
 	shared.snapshot = r.snapshot
 	return false
 }
 
+// interval returns the time until the next read without a change. The first one is shorter by a random part, which grows with the number
+// of results. All pages connect together after a deploy, and would otherwise be read together each time. engine.mu is held.
+func (r *result) interval() time.Duration {
+	every := r.query.LiveQuery.Every
+	if r.snapshot.Digest != "" {
+		return every
+	}
+	return every - rand.N(min(every, time.Duration(len(r.engine.results)-1)*spacing)+1)
+}
+
 // publish gives the followers a new snapshot if the rows or the rights have changed. engine.mu is held.
-func (r *result) publish(got reading) {
-	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest || got.rights.sum != r.rights.sum {
-		r.snapshot, r.rights = snap, got.rights
+func (r *result) publish(rows *actors.Rows, at time.Time, now rights) {
+	if snap := r.snapshotOf(rows, at, now); snap.Digest != r.snapshot.Digest || now.changed {
+		r.snapshot, r.rights = snap, now
 		for _, f := range r.followers {
 			f.receive(snap)
 		}
@@ -247,22 +267,22 @@ func (r *result) reportOverdue() {
 
 // snapshotOf returns the snapshot that follows the last one. A missing row is another instance, like a destroyed actor, so that all pages
 // subscribe again when the row disappears and when it returns.
-func (r *result) snapshotOf(got reading) actors.Snapshot {
+func (r *result) snapshotOf(rows *actors.Rows, at time.Time, now rights) actors.Snapshot {
 	id := sha256.Sum256([]byte(r.address.Type + "\x00" + r.address.ID))
-	snap := actors.Snapshot{Rows: got.rows, RightsChanged: r.snapshot.RightsChanged}
+	snap := actors.Snapshot{Rows: rows, RightsChanged: r.snapshot.RightsChanged}
 	snap.Instance = base64.RawURLEncoding.EncodeToString(id[:12])
-	snap.Revision = max(got.at.UnixMicro(), r.snapshot.Revision+1)
+	snap.Revision = max(at.UnixMicro(), r.snapshot.Revision+1)
 	snap.Broadcast = snap.Revision
-	if r.mayHaveOtherRights(got.rights) {
+	if r.mayHaveOtherRights(now) {
 		snap.RightsChanged = snap.Revision
 	}
 	switch {
-	case got.rows == nil:
+	case rows == nil:
 		snap.Instance, snap.Digest = snap.Instance+"-gone", "gone"
-	case len(r.ruleCounters) > 0: // a page that was away during a change of rights is not current, because it may show its viewer's role
-		snap.Digest = got.rows.Digest + "/" + strconv.FormatInt(got.rights.sum, 10)
+	case r.query.hasRuleTables(): // a page that was away during a change of rights is not current, because it may show its viewer's role
+		snap.Digest = rows.Digest + "/" + strconv.FormatInt(now.sum, 10)
 	default:
-		snap.Digest = got.rows.Digest
+		snap.Digest = rows.Digest
 	}
 	return snap
 }
@@ -294,6 +314,7 @@ func (r *result) lacksTriggers() bool {
 func (r *result) addFollower(f *follower) {
 	if r.followers = append(r.followers, f); len(r.followers) == 1 {
 		r.engine.followed++
+		r.engine.watching += min(len(r.watches), 1)
 		r.query.status.Open++
 		signal(r.wake)
 	}
@@ -307,6 +328,7 @@ func (r *result) addFollower(f *follower) {
 func (r *result) removeFollower(f *follower) {
 	if r.followers = slices.DeleteFunc(r.followers, func(other *follower) bool { return other == f }); len(r.followers) == 0 {
 		r.engine.followed--
+		r.engine.watching -= min(len(r.watches), 1)
 		r.query.status.Open--
 		r.lastUsed = time.Now()
 		signal(r.wake)

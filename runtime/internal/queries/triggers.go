@@ -18,12 +18,14 @@ const (
 
 // triggers is what an engine knows about the triggers of its tables.
 type triggers struct {
-	needed  chan struct{} // receives when a query with tables was added
-	late    chan struct{} // holds one value for the first read, which closes it
-	missing []string      // tables, at the last check; guarded by Engine.mu
-	checked time.Time     // when the last check began; guarded by Engine.mu
-	checks  int           // that have succeeded; guarded by Engine.mu
-	absent  bool          // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
+	needed   chan struct{} // receives when a query with tables was added
+	late     chan struct{} // holds one value for the first read, which closes it
+	missing  []string      // tables, at the last check; guarded by Engine.mu
+	exact    []store.Table // those that had the triggers for exact keys; guarded by Engine.mu
+	outdated []store.Table // those that had only the triggers of release 0.5; guarded by Engine.mu
+	checked  time.Time     // when the last check began; guarded by Engine.mu
+	checks   int           // that have succeeded; guarded by Engine.mu
+	absent   bool          // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
 }
 
 func newTriggers() triggers {
@@ -31,6 +33,15 @@ func newTriggers() triggers {
 	signal(t.late)
 	return t
 }
+
+// mayUseBuckets reports whether a table with exact keys may still have only the triggers of release 0.5. Its results then watch the
+// counters of both, so the triggers can be exchanged at any time. Engine.mu is held.
+func (t *triggers) mayUseBuckets(table store.Table) bool {
+	return table.Exact && hasTrigger(table) && !slices.Contains(t.exact, table)
+}
+
+// withBuckets returns a table as release 0.5 follows it.
+func withBuckets(t store.Table) store.Table { return store.Table{Name: t.Name, Key: t.Key} }
 
 // Tables returns the tables of all queries, each once for each of its keys.
 func (e *Engine) Tables() (tables []store.Table) {
@@ -81,7 +92,7 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	e.mu.Lock()
 	e.triggers.checked = time.Now()
 	e.mu.Unlock()
-	missing, err := e.cfg.Store.MissingTriggers(ctx, tables)
+	found, err := e.inspectTriggers(ctx, tables)
 	if err != nil {
 		if e.ctx.Err() == nil {
 			e.cfg.Logger.Warn("could not check the triggers of live queries", "error", err)
@@ -89,18 +100,24 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 		return
 	}
 	var names []string
+	missing := found.Missing
 	for _, trigger := range missing {
 		names = append(names, trigger.Table)
 	}
 	e.mu.Lock()
-	before := e.triggers.missing
-	e.triggers.missing = names
+	before, wasOutdated := e.triggers.missing, len(e.triggers.outdated) > 0
+	e.triggers.missing, e.triggers.outdated = names, found.Outdated
 	e.triggers.checks++
+	e.useExactKeys(found.Exact)
 	for _, q := range queries {
 		q.noteTriggers(e.triggers.checks, names)
 	}
 	e.triggers.absent = slices.ContainsFunc(missing, func(t store.Trigger) bool { return t.Problem != "" })
 	e.mu.Unlock()
+	if len(found.Outdated) > 0 && !wasOutdated {
+		e.cfg.Logger.Info("a table has outdated triggers, so a change also reads the pages of other keys: set Config.InstallTriggers, or run what \"admin triggers\" prints",
+			"table", found.Outdated[0].Name, "tables", len(found.Outdated))
+	}
 	for _, trigger := range missing {
 		switch {
 		case slices.Contains(before, trigger.Table):
@@ -109,6 +126,22 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 		default:
 			e.cfg.Logger.Warn("a table has no triggers, so pages show its changes late: set Config.InstallTriggers, or run what \"admin triggers\" prints",
 				"table", trigger.Table, "sql", strings.Join(trigger.Statements, ";\n"))
+		}
+	}
+}
+
+// useExactKeys records which tables have the triggers for exact keys. If a table has got or lost them, its results watch other counters,
+// and are read once. e.mu is held.
+func (e *Engine) useExactKeys(tables []store.Table) {
+	before := e.triggers.exact
+	if e.triggers.exact = tables; slices.Equal(before, tables) {
+		return
+	}
+	differs := func(t store.Table) bool { return slices.Contains(before, t) != slices.Contains(tables, t) }
+	for _, r := range e.results {
+		if slices.ContainsFunc(r.query.tables, differs) {
+			r.watchTables()
+			e.fresh[r] = struct{}{}
 		}
 	}
 }

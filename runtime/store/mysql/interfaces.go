@@ -11,6 +11,7 @@ var _ store.Store = (*Store)(nil)
 var (
 	_ store.Bounded         = (*Store)(nil)
 	_ store.Confirmer       = (*Store)(nil)
+	_ store.ExactKeys       = (*Store)(nil)
 	_ store.FailureFinder   = (*Store)(nil)
 	_ store.JobStore        = (*Store)(nil)
 	_ store.KeyFinder       = (*Store)(nil)

@@ -21,17 +21,21 @@ import (
 
 var (
 	countersRead      = declare("Counters")
+	allCountersRead   = declare("AllCounters")
 	counterAdd        = declare("CounterAdd")
-	countersAfter     = declare("CountersAfter")
-	counterDelete     = declare("CounterDelete")
-	counterMerge      = declare("CounterMerge")
+	keyCounterAdd     = declare("KeyCounterAdd")
 	isolationSnapshot = declare("IsolationSnapshot")
 	beginSnapshot     = declare("BeginSnapshot")
 )
 
 // CountersOf returns the names of the counters that follow a table, or its rows with one key value.
 func (s *Store) CountersOf(t store.Table, key string) []string {
-	return tables.Counters(t, key, tables.SHA256)
+	return tables.SHA256.Counters(t, key)
+}
+
+// Fingerprint returns the text by which ChangedKeys reports a key.
+func (s *Store) Fingerprint(t store.Table, key string) string {
+	return tables.SHA256.Fingerprint(t, key)
 }
 
 // Counters reads counters and the clock.
@@ -45,7 +49,11 @@ func (s *Store) readCounters(q *session, names []string) (store.Counters, error)
 		args = append(args, args[0])
 	}
 	counters := store.Counters{Sums: map[string]int64{}}
-	err := q.allText(s.texts.text(countersRead, len(args)), func(r row) error {
+	text := s.texts.text(countersRead, len(args))
+	if tables.HasKeyCounters(names) {
+		text, args = s.texts.text(allCountersRead, len(args), len(args)), slices.Concat(args, args)
+	}
+	err := q.allText(text, func(r row) error {
 		if name := r.text(0); name == "" {
 			counters.Now = mailbox.Time(r.int(1) + s.offset.Load())
 		} else {
@@ -162,22 +170,37 @@ func createMarkChanged(q *session) error {
 	return err
 }
 
+// counterTable has the statements that merge the rows of one table of counters.
+type counterTable struct{ after, remove, merge statement }
+
+var (
+	rowChanges = counterTable{declare("CountersAfter"), declare("CounterDelete"), declare("CounterMerge")}
+	keyChanges = counterTable{declare("KeyCountersAfter"), declare("KeyCounterDelete"), declare("KeyCounterMerge")}
+)
+
 // mergeBatch is the largest number of rows that one transaction merges.
 const mergeBatch = 100
 
 // MergeCounters combines the rows of ended sessions. It must not delete others: a session that writes its row while InnoDB purges it
 // gets a gap lock, and two such sessions deadlock.
 func (s *Store) MergeCounters(ctx context.Context) error {
+	if err := s.mergeTable(ctx, rowChanges); err != nil {
+		return err
+	}
+	return s.mergeTable(ctx, keyChanges)
+}
+
+func (s *Store) mergeTable(ctx context.Context, table counterTable) error {
 	for source, id := "", int64(0); ; {
 		var batch, ended []row
 		err := s.with(ctx, func(q *session) (err error) {
-			if batch, err = q.rows(s.texts.text(countersAfter), source, source, id, mergeBatch); err == nil && len(batch) > 0 {
+			if batch, err = q.rows(s.texts.text(table.after), source, source, id, mergeBatch); err == nil && len(batch) > 0 {
 				ended, err = s.ofEndedSessions(q, batch)
 			}
 			return err
 		})
 		if err == nil && len(ended) > 0 {
-			err = s.write(ctx, "move rows", func(w *work) error { return w.mergeCounters(ended) })
+			err = s.write(ctx, "move rows", func(w *work) error { return w.mergeCounters(table, ended) })
 		}
 		if err != nil || len(batch) < mergeBatch {
 			return translate("merge change counters", err)
@@ -219,17 +242,17 @@ func (s *Store) ofEndedSessions(q *session, counters []row) (ended []row, err er
 }
 
 // mergeCounters moves counter rows to session 0, except those that another process has moved already.
-func (w *work) mergeCounters(rows []row) error {
+func (w *work) mergeCounters(table counterTable, rows []row) error {
 	sums := map[string]int64{}
 	for _, r := range rows {
-		deleted, err := w.exec(counterDelete, r.text(0), r.int(1), r.int(2))
+		deleted, err := w.exec(table.remove, r.text(0), r.int(1), r.int(2))
 		if err != nil {
 			return err
 		}
 		sums[r.text(0)] += deleted * r.int(2)
 	}
 	for _, name := range slices.Sorted(maps.Keys(sums)) {
-		if _, err := w.exec(counterMerge, name, sums[name], sums[name]); err != nil {
+		if _, err := w.exec(table.merge, name, sums[name], sums[name]); err != nil {
 			return err
 		}
 	}

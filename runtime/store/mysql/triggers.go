@@ -51,6 +51,34 @@ BEGIN
   END IF;
 END`
 
+	// triggerWithExactKey remembers the time in 26 bytes, followed by the tags of the keys that the statement has counted.
+	triggerWithExactKey = `AFTER {event} ON {on} FOR EACH ROW
+BEGIN
+  DECLARE k LONGTEXT CHARACTER SET latin1 COLLATE latin1_bin;
+  DECLARE tag VARBINARY(8);
+  DECLARE EXIT HANDLER FOR 1146, 1054 BEGIN END;
+  IF NOT (LEFT(@{name}, 26) <=> CAST(NOW(6) AS BINARY)) THEN
+    SET @{name} = CAST(NOW(6) AS BINARY);
+  END IF;
+  IF RIGHT(@{name}, 1) <> '*' THEN
+{keys}
+  END IF;
+END`
+
+	// countExactKey must agree with the fingerprints and lists of package tables. The tag "*" stands for all keys. After 256 keys, the
+	// trigger counts for all of them, and skips the further rows. All bytes are valid in latin1.
+	countExactKey = `  SET k = CAST(CONCAT_WS('', {value}) AS BINARY);
+  SET tag = IF(k REGEXP '[^ -~]', '*', CONCAT('#', LEFT(SHA2(LOWER(RTRIM(k)), 256), 7)));
+  IF INSTR(@{name}, tag) = 0 THEN
+    SET tag = IF(LENGTH(@{name}) < 26 + 256 * 8, tag, '*');
+    {count};
+    SET @{name} = CONCAT(@{name}, tag);
+  END IF;`
+
+	// newEntry is the entry for tag. The counter for all keys has an empty list.
+	newEntry = `IF(tag = '*', '', CONCAT(tag, LPAD(HEX(FLOOR(RAND() * 2147483648)), 8, '0')))`
+
+	// triggerWithKey is that of release 0.5.
 	triggerWithKey = `AFTER {event} ON {on} FOR EACH ROW
 BEGIN
   DECLARE k LONGTEXT CHARACTER SET latin1 COLLATE latin1_bin;
@@ -62,7 +90,7 @@ BEGIN
 {keys}
 END`
 
-	// countKey must agree with tables.Counters. Bucket 256 stands for the whole table. All bytes are valid in latin1.
+	// countKey must agree with the buckets of package tables. Bucket 256 stands for the whole table.
 	countKey = `  SET k = CAST(CONCAT_WS('', {value}) AS BINARY);
   SET bucket = IF(k REGEXP '[^ -~]', 256, ASCII(UNHEX(SHA2(LOWER(RTRIM(k)), 256))));
   IF SUBSTRING(@{name}, bucket + 1, 1) = '0' THEN
@@ -148,16 +176,21 @@ func (c catalog) withoutKey(on change, counter string) tables.Definition {
 
 // withKey defines a trigger that adds to the counters of a row's old and new key.
 func (c catalog) withKey(on change, t store.Table) tables.Definition {
+	text, part := triggerWithKey, countKey
 	count := countChange(c.store.cfg.Prefix, fmt.Sprintf("IF(bucket = 256, '%s', CONCAT('%s', bucket))", t.Name, tables.Counter(t)))
-	before := strings.NewReplacer("{value}", "OLD."+quote(t.Key), "{count}", count).Replace(countKey)
-	keys := strings.NewReplacer("{value}", "NEW."+quote(t.Key), "{count}", count).Replace(countKey)
+	if t.Exact {
+		text, part = triggerWithExactKey, countExactKey
+		count = withArguments(prefixed(declared[keyCounterAdd], c.store.cfg.Prefix), "CONCAT('"+tables.Counter(t)+"', SUBSTRING(tag, 8))", newEntry)
+	}
+	before := strings.NewReplacer("{value}", "OLD."+quote(t.Key), "{count}", count).Replace(part)
+	keys := strings.NewReplacer("{value}", "NEW."+quote(t.Key), "{count}", count).Replace(part)
 	switch on.event {
 	case "DELETE":
 		keys = before
 	case "UPDATE":
 		keys += "\n  IF " + differs(t.Key) + " THEN\n  " + strings.ReplaceAll(before, "\n", "\n  ") + "\n  END IF;"
 	}
-	return c.trigger(on, t.Key, strings.Replace(triggerWithKey, "{keys}", keys, 1))
+	return c.trigger(on, t.Key, strings.Replace(text, "{keys}", keys, 1))
 }
 
 func (c catalog) trigger(on change, key, text string) tables.Definition {
@@ -171,7 +204,16 @@ func (c catalog) trigger(on change, key, text string) tables.Definition {
 
 // countChange returns the statement that adds to the counter whose name is an SQL expression.
 func countChange(prefix, counter string) string {
-	return strings.NewReplacer("?", counter, "\n", "\n    ").Replace(prefixed(declared[counterAdd], prefix))
+	return withArguments(prefixed(declared[counterAdd], prefix), counter)
+}
+
+// withArguments returns a statement for the body of a trigger, with an SQL expression in place of each parameter.
+func withArguments(statement string, expressions ...string) string {
+	parts := strings.Split(strings.ReplaceAll(statement, "\n", "\n    "), "?")
+	for i, expression := range expressions {
+		parts[i] += expression
+	}
+	return strings.Join(parts, "")
 }
 
 // differs returns the condition that an update has changed a column, whatever its collation.

@@ -13,6 +13,7 @@ var _ store.Store = (*Store)(nil)
 // The runtime finds these optional interfaces by type assertions. Without this list, a changed method would disable its feature unnoticed.
 var (
 	_ store.Confirmer       = (*Store)(nil)
+	_ store.ExactKeys       = (*Store)(nil)
 	_ store.FailureFinder   = (*Store)(nil)
 	_ store.JobStore        = (*Store)(nil)
 	_ store.KeyFinder       = (*Store)(nil)

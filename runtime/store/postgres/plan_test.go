@@ -58,6 +58,8 @@ var serves = map[string][]string{
 	"Stamps":             {"instances_actor (actor_type, actor_id)"},
 	"MessageByID":        {"messages_pkey (id)", "instances_pkey (id)"},
 	"Due":                {"ready_pick (priority, due_at)", "effects_queue (queue, partition_key, priority)", "reminders_due", "sends_due"},
+	"KeyRows":            {"key_changes_pkey (source)"},
+	"AllCounters":        {"key_changes_pkey (source)", "row_changes_pkey (source)"},
 	"PresenceRead":       {"presence_pkey (place)", "presence_leases_pkey (id)"},
 	"PresenceRemove":     {"presence_pkey (place, person)"},
 	"PresenceSweep":      {"presence_lease (lease)"},
@@ -110,7 +112,7 @@ var serves = map[string][]string{
 
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
 var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
-	"CountersMerge", "OldestTransaction", "CreateLockWait", "LockWait", "RemindersOf", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
+	"CountersMerge", "KeyCountersMerge", "OldestTransaction", "CreateLockWait", "LockWait", "RemindersOf", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
 	"WaitingActors", "WaitingByType", "ActorStatuses", "JobsPending", "JobMessagesCount", "JobEffectsCount",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 

@@ -41,9 +41,9 @@ const (
 WHERE CASE WHEN '' = ANY (proargnames) THEN regexp_replace(pg_get_function_sqlbody(oid), $$'[^']*'$$, '', 'g') ~ '[ (.[]""(?!")' END`
 )
 
-// withKeyCheck returns the body of a trigger function with the condition.
-func (c catalog) withKeyCheck(body string) string {
-	return keyCheckPattern.ReplaceAllLiteralString(body, fmt.Sprintf(keyCheck, literal(c.counters())))
+// withKeyCheck returns the body of a trigger function with the condition for its table of counters.
+func withKeyCheck(body, counters string) string {
+	return keyCheckPattern.ReplaceAllLiteralString(body, fmt.Sprintf(keyCheck, literal(counters)))
 }
 
 // keyCheckSQL returns the query for the store's trigger functions without the condition, and the statement that repairs them.

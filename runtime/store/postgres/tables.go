@@ -19,14 +19,21 @@ import (
 )
 
 var (
-	countersRead  = declare("Counters")
-	counterAdd    = declare("CounterAdd")
-	countersMerge = declare("CountersMerge")
+	countersRead     = declare("Counters")
+	allCountersRead  = declare("AllCounters")
+	counterAdd       = declare("CounterAdd")
+	countersMerge    = declare("CountersMerge")
+	keyCountersMerge = declare("KeyCountersMerge")
 )
 
 // CountersOf returns the names of the counters that follow a table, or its rows with one key value.
 func (s *Store) CountersOf(t store.Table, key string) []string {
-	return tables.Counters(t, key, tables.SHA256)
+	return tables.SHA256.Counters(t, key)
+}
+
+// Fingerprint returns the text by which ChangedKeys reports a key.
+func (s *Store) Fingerprint(t store.Table, key string) string {
+	return tables.SHA256.Fingerprint(t, key)
 }
 
 // Counters reads counters and the clock.
@@ -38,7 +45,11 @@ func (s *Store) Counters(ctx context.Context, names []string) (counters store.Co
 // counters queues a read of counters.
 func (p *pipe) counters(names []string, into *store.Counters) {
 	into.Sums = map[string]int64{}
-	p.query(countersRead, func(rows pgx.Rows) error {
+	read := countersRead
+	if tables.HasKeyCounters(names) {
+		read = allCountersRead
+	}
+	p.query(read, func(rows pgx.Rows) error {
 		var name string
 		var sum *int64
 		if err := rows.Scan(&name, &sum); err != nil || sum == nil {
@@ -108,7 +119,7 @@ func (s *Store) findTables(ctx context.Context, tx pgx.Tx, counters []string, re
 	if err := tx.Rollback(ctx); err != nil && !errors.Is(err, pgx.ErrTxClosed) {
 		return err
 	}
-	return s.queryRow(ctx, tx.Conn(), nameTables, []any{counters, s.cfg.Schema, s.cfg.Prefix, ids, catalog{s}.counters()}, &result.Tables)
+	return s.queryRow(ctx, tx.Conn(), nameTables, []any{counters, s.cfg.Schema, s.cfg.Prefix, ids, catalog{s}.counterTables()}, &result.Tables)
 }
 
 // rowReader returns a connection that serves both pgx and database/sql. Closing it returns it to its pool.
@@ -144,10 +155,10 @@ var nameTables = `SELECT ARRAY(
 		SELECT name, coalesce(name = ANY ($1::text[]), false) AS listed, n.nspname = $2::text AND starts_with(c.relname, $3::text) AS own
 		FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace,
 			unnest(ARRAY[n.nspname || '.' || c.relname, CASE WHEN strpos(c.relname, '.') = 0 AND (pg_table_is_visible(c.oid) OR EXISTS (
-				SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid, unnest($1::text[]) counter
+				SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid, unnest($1::text[]) counter, unnest($5::text[]) counters
 				WHERE t.tgrelid = c.oid AND t.tgenabled IN ('O', 'A') AND starts_with(counter, c.relname || '/')
-					AND strpos(p.prosrc, $5::text) > 0 AND strpos(p.prosrc, quote_literal(rtrim(counter, '0123456789'))) > 0
-					AND ` + fmt.Sprintf(ownerMayCount, "$2::text", "$5::text") + `
+					AND strpos(p.prosrc, counters) > 0 AND strpos(p.prosrc, quote_literal(rtrim(counter, '0123456789'))) > 0
+					AND ` + fmt.Sprintf(ownerMayCount, "$2::text", "counters") + `
 			)) THEN c.relname::text END]) name
 		WHERE c.oid = ANY (id || ARRAY(SELECT relid::oid FROM pg_partition_ancestors(id)))
 			AND c.relkind IN ('r', 'p', 'm', 'f') AND name IS NOT NULL
@@ -182,6 +193,7 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 func (s *Store) MergeCounters(ctx context.Context) error {
 	return s.transact(ctx, "merge change counters", lockTimeout, func(w *work) error {
 		w.exec(countersMerge)
+		w.exec(keyCountersMerge)
 		return nil
 	})
 }

@@ -62,7 +62,43 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS %s`
   RETURN NULL;
 END`
 
-	// bodyWithKey must agree with tables.Counters. Bucket 256 stands for the whole table.
+	// bodyWithExactKey must agree with the fingerprints and lists of package tables. A tag of NULL stands for all keys. The setting has
+	// the tags of this transaction. After 256 of them, the function counts for all keys and skips the further rows.
+	bodyWithExactKey = `DECLARE
+  counted text COLLATE "C" := coalesce(current_setting('lockstep.{function}', true), '');
+  keys text[] COLLATE "C" := ARRAY[NULL];
+  key text COLLATE "C";
+  tag text COLLATE "C";
+BEGIN
+  IF counted = 'all' THEN
+    RETURN NULL;
+  ELSIF TG_LEVEL = 'ROW' THEN
+    BEGIN
+      keys := ARRAY[coalesce(OLD.{key}::text, ''), coalesce(NEW.{key}::text, '')];
+      keys := CASE WHEN TG_OP = 'INSERT' THEN keys[2:2] WHEN TG_OP = 'DELETE' OR keys[1] = keys[2] THEN keys[1:1] ELSE keys END;
+    EXCEPTION WHEN undefined_column OR datatype_mismatch THEN
+      NULL;
+    END;
+  END IF;
+  FOREACH key IN ARRAY keys LOOP
+    tag := CASE WHEN key !~ '[^ -~]' THEN '#' || left(encode(sha256(convert_to(lower(rtrim(key)), 'UTF8')), 'hex'), 7) END;
+    CONTINUE WHEN strpos(counted, tag) > 0;
+    IF octet_length(counted) >= 256 * 8 THEN
+      tag := NULL;
+    END IF;
+    IF {may count} THEN
+      INSERT INTO {counters} AS c VALUES (concat('{counter}', right(tag, 1)), pg_backend_pid(), 1 + (random() * 1048575)::int,
+        coalesce(tag || lpad(to_hex((random() * 2147483647)::int), 8, '0'), ''))
+      ON CONFLICT (source, session) DO UPDATE SET n = c.n + excluded.n,
+        recent = coalesce(right(overlay(c.recent PLACING '' FROM strpos(c.recent || tag, tag) FOR 16) || excluded.recent, 256), '');
+      counted := set_config('lockstep.{function}', coalesce(counted || tag, 'all'), true);
+      EXIT WHEN tag IS NULL;
+    END IF;
+  END LOOP;
+  RETURN NULL;
+END`
+
+	// bodyWithKey is that of release 0.5, and must agree with the buckets of package tables. Bucket 256 stands for the whole table.
 	bodyWithKey = `DECLARE
   counted text := coalesce(nullif(current_setting('lockstep.{function}', true), ''), repeat('0', 257));
   keys text[] COLLATE "C" := ARRAY[NULL];
@@ -148,12 +184,13 @@ FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
 	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND (%s) AND %s)`
 
-	// listTriggers returns the triggers whose function names the counter table, without their copies on partitions.
+	// listTriggers returns the triggers whose function names a table of counters, without their copies on partitions.
 	listTriggers = `SELECT ARRAY(
 	SELECT ARRAY[t.tgname::text, t.tgrelid::regclass::text, p.oid::regprocedure::text, p.proname::text,
 		coalesce(to_regclass(quote_ident(c.relname))::text, '')]
 	FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid JOIN pg_catalog.pg_class c ON c.oid = t.tgrelid
-	WHERE t.tgparentid = 0 AND strpos(p.prosrc, $1::text) > 0 ORDER BY t.tgrelid::regclass::text, t.tgname)`
+	WHERE t.tgparentid = 0 AND EXISTS (SELECT FROM unnest($1::text[]) counters WHERE strpos(p.prosrc, counters) > 0)
+	ORDER BY t.tgrelid::regclass::text, t.tgname)`
 
 	// Writers wait behind DDL that waits for a table.
 	limitLockWait = `SET LOCAL lock_timeout = '500ms'`
@@ -180,7 +217,7 @@ func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition
 		list = append(list, d.trigger("INSERT OR UPDATE OR DELETE OR TRUNCATE", "STATEMENT"))
 	}
 	if subscribed { // replication fires only the triggers that are enabled for it, and statement triggers only for TRUNCATE
-		d.replica, d.table.Key = true, ""
+		d.replica, d.table = true, store.Table{Name: t.Name}
 		list = append(list, d.rowTriggers()...)
 	}
 	return list, nil
@@ -210,7 +247,8 @@ func (d definer) trigger(events, level string) tables.Definition {
 	installed := fmt.Sprintf("tgrelid = '%s'::regclass AND tgname = '%s' AND tgfoid = to_regprocedure('%s()')", d.quoted, name, function)
 	return tables.Definition{
 		ID: tables.ID{Name: name, On: d.on}, Function: function[strings.LastIndex(function, ".")+1:], Replica: d.replica,
-		Create: append(before, "DO "+dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))),
+		Counters: d.countsIn(),
+		Create:   append(before, "DO "+dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))),
 	}
 }
 
@@ -225,25 +263,38 @@ func fires(condition string, replica bool) string {
 // function returns the name and the DDL of the trigger function. If the table's name has a schema, the function is in it too.
 func (d definer) function() (name, create string) {
 	c, t, body := d.catalog, d.table, bodyWithoutKey
-	if d.replica {
+	switch {
+	case d.replica:
 		body = bodyForReplicas
-	} else if t.Key != "" {
+	case t.Key != "" && t.Exact:
+		body = bodyWithExactKey
+	case t.Key != "":
 		body = bodyWithKey
 	}
 	body = strings.NewReplacer(
-		"{may count}", fmt.Sprintf(mayCount, literal(pgx.Identifier{c.store.cfg.Schema}.Sanitize()), literal(c.counters())),
-		"{counters}", c.counters(), "{counter}", tables.Counter(t), "{table}", t.Name, "{key}", pgx.Identifier{t.Key}.Sanitize(),
+		"{may count}", fmt.Sprintf(mayCount, literal(pgx.Identifier{c.store.cfg.Schema}.Sanitize()), literal(d.countsIn())),
+		"{counters}", d.countsIn(), "{counter}", tables.Counter(t), "{table}", t.Name, "{key}", pgx.Identifier{t.Key}.Sanitize(),
 	).Replace(body)
 	name = tables.Name(c.store.cfg.Prefix, body, t.Name, t.Key)
-	body = c.withKeyCheck(strings.ReplaceAll(body, "{function}", name))
+	body = withKeyCheck(strings.ReplaceAll(body, "{function}", name), d.countsIn())
 	if schema, _, ok := strings.Cut(t.Name, "."); ok {
 		name = pgx.Identifier{schema}.Sanitize() + "." + name
 	}
 	return name, fmt.Sprintf(functionText, name, dollarQuote("body", body))
 }
 
-// counters returns the qualified name of the counter table.
-func (c catalog) counters() string { return c.store.text(tablePrefix + "row_changes") }
+// countsIn returns the qualified name of the table in which the triggers count.
+func (d definer) countsIn() string {
+	if d.table.Key != "" && d.table.Exact {
+		return d.keyCounters()
+	}
+	return d.counters()
+}
+
+// counters and keyCounters return the qualified names of the tables of counters, and counterTables returns both.
+func (c catalog) counters() string        { return c.store.text(tablePrefix + "row_changes") }
+func (c catalog) keyCounters() string     { return c.store.text(tablePrefix + "key_changes") }
+func (c catalog) counterTables() []string { return []string{c.counters(), c.keyCounters()} }
 
 func literal(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }
 
@@ -257,13 +308,13 @@ func dollarQuote(tag, code string) string {
 
 func (c catalog) Works(ctx context.Context, d tables.Definition) (works bool, err error) {
 	text := fmt.Sprintf(triggerWorks, fires("tgrelid = to_regclass($1::text) AND tgname = $2::text", d.Replica), fmt.Sprintf(ownerMayCount, "$3::text", "$4::text"))
-	err = c.query(ctx, text, []any{d.On, d.Name, c.store.cfg.Schema, c.counters()}, &works)
+	err = c.query(ctx, text, []any{d.On, d.Name, c.store.cfg.Schema, d.Counters}, &works)
 	return works, err
 }
 
 func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) {
 	var rows [][]string
-	err = c.query(ctx, listTriggers, []any{c.counters()}, &rows)
+	err = c.query(ctx, listTriggers, []any{c.counterTables()}, &rows)
 	for _, r := range rows {
 		if id := (tables.ID{Name: r[0], On: r[1]}); tables.IsName(c.store.cfg.Prefix, id.Name) {
 			list = append(list, tables.Installed{

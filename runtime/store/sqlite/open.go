@@ -112,8 +112,8 @@ func (c Config) complete() (Config, error) {
 
 // Store implements store.Store. It is safe for concurrent use.
 //
-// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder] and [store.FailureFinder]. The methods that
-// all drivers share, such as ListLetters, are documented only at those interfaces.
+// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder], [store.FailureFinder] and
+// [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
 	recordsStore
 

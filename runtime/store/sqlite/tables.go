@@ -14,14 +14,20 @@ import (
 )
 
 var (
-	countersRead  = declare("Counters")
-	counterAdd    = declare("CounterAdd")
-	beginSnapshot = declare("BeginSnapshot")
+	countersRead    = declare("Counters")
+	allCountersRead = declare("AllCounters")
+	counterAdd      = declare("CounterAdd")
+	beginSnapshot   = declare("BeginSnapshot")
 )
 
 // CountersOf returns the names of the counters that follow a table, or its rows with one key value.
 func (s *Store) CountersOf(t store.Table, key string) []string {
-	return tables.Counters(t, key, hashKey)
+	return hashes.Counters(t, key)
+}
+
+// Fingerprint returns the text by which ChangedKeys reports a key.
+func (s *Store) Fingerprint(t store.Table, key string) string {
+	return hashes.Fingerprint(t, key)
 }
 
 // Counters reads counters and the clock.
@@ -36,7 +42,11 @@ func (s *Store) Counters(ctx context.Context, names []string) (counters store.Co
 func (s *Store) readCounters(q session, names []string) (store.Counters, error) {
 	counters := store.Counters{Now: fromMicros(s.now()), Sums: map[string]int64{}}
 	list, _ := json.Marshal(names) // strings always encode
-	err := q.all(countersRead, func(r row) error {
+	read := countersRead
+	if tables.HasKeyCounters(names) {
+		read = allCountersRead
+	}
+	err := q.all(read, func(r row) error {
 		counters.Sums[r.text(0)] = r.int(1)
 		return nil
 	}, string(list))

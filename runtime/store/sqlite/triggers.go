@@ -62,29 +62,12 @@ WHERE pk AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'
 ORDER BY 1`
 
 	triggerText = `%s ON "%s"%s BEGIN
-  INSERT INTO %srow_changes (source, n) VALUES (%s, 1 + (random() & 1048575))
-  ON CONFLICT (source) DO UPDATE SET n = n + excluded.n;
+  %s;
 END`
 
-	// keyCounter is the name of the counter for a key value. It must agree with tables.Counters and hashKey.
-	keyCounter = `CASE
-    WHEN typeof({value}) IN ('blob', 'real') OR {value} GLOB '*[^ -~]*' THEN '{table}'
-    ELSE '{counter}' || (
-      WITH RECURSIVE h (rest, hash) AS (
-        SELECT lower(rtrim(coalesce({value}, ''))), 0
-        UNION ALL SELECT substr(rest, 2), (hash * 1021 + unicode(rest)) % 65521 FROM h WHERE rest <> '')
-      SELECT hash % 256 FROM h WHERE rest = '')
-    END`
+	countChange = `INSERT INTO %srow_changes (source, n) VALUES (%s, 1 + (random() & 1048575))
+  ON CONFLICT (source) DO UPDATE SET n = n + excluded.n`
 )
-
-// hashKey returns the bucket of a key. SQLite has no hash function, and triggers must work in every program that opens the file.
-func hashKey(key string) byte {
-	hash := 0
-	for _, r := range key {
-		hash = (hash*1021 + int(r)) % 65521
-	}
-	return byte(hash)
-}
 
 func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition, error) {
 	found, err := c.query(ctx, describeTable, t.Name, t.Key)
@@ -116,11 +99,11 @@ type definer struct {
 }
 
 func (d definer) withoutKey() []tables.Definition {
-	counter := "'" + tables.Counter(d.table) + "'"
+	count := d.count("'" + tables.Counter(d.table) + "'")
 	return []tables.Definition{
-		d.trigger("AFTER INSERT", "", counter),
-		d.trigger("AFTER UPDATE", "", counter),
-		d.trigger("AFTER DELETE", "", counter),
+		d.trigger("AFTER INSERT", "", count),
+		d.trigger("AFTER UPDATE", "", count),
+		d.trigger("AFTER DELETE", "", count),
 	}
 }
 
@@ -128,10 +111,10 @@ func (d definer) withKey(unique []string) []tables.Definition {
 	key := `"` + d.table.Key + `"`
 	before, after := "OLD."+key, "NEW."+key
 	list := []tables.Definition{
-		d.trigger("AFTER INSERT", "", d.counterOf(after)),
-		d.trigger("AFTER UPDATE", "", d.counterOf(after)),
-		d.trigger("AFTER UPDATE", before+" IS NOT "+after, d.counterOf(before)),
-		d.trigger("AFTER DELETE", "", d.counterOf(before)),
+		d.trigger("AFTER INSERT", "", d.countKey(after)),
+		d.trigger("AFTER UPDATE", "", d.countKey(after)),
+		d.trigger("AFTER UPDATE", before+" IS NOT "+after, d.countKey(before)),
+		d.trigger("AFTER DELETE", "", d.countKey(before)),
 	}
 	if len(unique) == 0 {
 		return list
@@ -154,26 +137,25 @@ func (d definer) conflictTrigger(event string, unique []string, hasOtherKey stri
 	for _, conflict := range unique {
 		lookups = append(lookups, exists(conflict))
 	}
-	whole := "'" + d.table.Name + "'"
+	whole := d.count("'" + d.table.Name + "'")
 	name := d.trigger(event, exists(strings.Join(unique, " OR ")), whole).Name
 	return d.named(name, d.text(event, strings.Join(lookups, " OR "), whole))
 }
 
-func (d definer) counterOf(value string) string {
-	return strings.NewReplacer("{value}", value, "{table}", d.table.Name, "{counter}", tables.Counter(d.table)).Replace(keyCounter)
-}
+// count returns the statement that adds to the counter whose name is an SQL expression.
+func (d definer) count(counter string) string { return fmt.Sprintf(countChange, d.prefix, counter) }
 
-// trigger defines a trigger that adds to a counter. The condition, which may be empty, and the counter are SQL expressions.
-func (d definer) trigger(event, condition, counter string) tables.Definition {
-	text := d.text(event, condition, counter)
+// trigger defines a trigger that executes one statement. The condition is an SQL expression, or empty.
+func (d definer) trigger(event, condition, statement string) tables.Definition {
+	text := d.text(event, condition, statement)
 	return d.named(tables.Name(d.prefix, text, d.table.Name, d.table.Key, strings.TrimPrefix(event, "AFTER ")), text)
 }
 
-func (d definer) text(event, condition, counter string) string {
+func (d definer) text(event, condition, statement string) string {
 	if condition != "" {
 		condition = "\nWHEN " + condition
 	}
-	return fmt.Sprintf(triggerText, event, d.on, condition, d.prefix, counter)
+	return fmt.Sprintf(triggerText, event, d.on, condition, statement)
 }
 
 func (d definer) named(name, text string) tables.Definition {

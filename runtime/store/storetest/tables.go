@@ -27,7 +27,7 @@ type Application struct {
 
 // Tables tests store.Tables. Its tests create and drop tables in the application's database, one test after another.
 func Tables(t *testing.T, app Application) {
-	for _, c := range slices.Concat(rowTests, triggerTests, swapTests) {
+	for _, c := range slices.Concat(rowTests, triggerTests, swapTests, exactTests) {
 		t.Run(c.name, func(t *testing.T) { c.run(NewSchema(t, app)) })
 	}
 }

@@ -224,16 +224,24 @@ var triggerTests = []tableTest{
 }
 
 // BenchmarkTriggers reports what triggers cost writers. Each metric is the time with triggers divided by the time without, as the
-// median of rounds that alternate between three equal tables.
+// median of rounds that alternate between equal tables. The table "keyed" has buckets, and "exact" has exact keys if the store
+// supports them.
 func BenchmarkTriggers(b *testing.B, app Application) {
 	s := &Schema{b, app}
 	names := []string{"plain", "counted", "keyed"}
+	_, hasExactKeys := s.Store.(store.ExactKeys)
+	if hasExactKeys {
+		names = append(names, "exact")
+	}
 	for _, name := range names {
 		s.Create("TABLE "+name, ordersColumns)
 		s.Exec("INSERT INTO " + name + ` WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 249)
 			SELECT a.i * 250 + b.i, (a.i * 250 + b.i) % 5000, 0 FROM n a, n b WHERE a.i < 200`)
 	}
 	s.Install(store.Table{Name: "counted"}, store.Table{Name: "keyed", Key: "customer"})
+	if hasExactKeys {
+		s.Install(store.Table{Name: "exact", Key: "customer", Exact: true})
+	}
 	measure := func(workload string, run func(table string) error) {
 		b.Run(workload, func(b *testing.B) {
 			ratios := map[string][]float64{}

@@ -2,9 +2,11 @@ package records
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
 )
 
 var (
@@ -13,6 +15,7 @@ var (
 	presenceSet          = declare("PresenceSet")
 	presenceRemove       = declare("PresenceRemove")
 	counterAdd           = declare("CounterAdd")
+	keyCounterAdd        = declare("KeyCounterAdd")
 	presenceRead         = declare("PresenceRead")
 	presenceLeaseExpired = declare("PresenceLeaseExpired")
 	presenceSweep        = declare("PresenceSweep")
@@ -28,9 +31,7 @@ func (s *Store) WritePresence(ctx context.Context, p store.PresenceWrite) (held 
 	if len(p.Remove) > 0 {
 		changes = append(changes, presenceRemove.with(presenceColumns(p.Lease, p.Remove)))
 	}
-	for _, name := range p.Counters(s.tables) {
-		changes = append(changes, counterAdd.with(Args{"source": name}))
-	}
+	changes = append(changes, s.countPlaces(p)...)
 	err = s.db.Transact(ctx, "write presence", func(tx Tx) (err error) {
 		if held, err = renewPresence(tx, p); err != nil || !held {
 			return err
@@ -43,6 +44,23 @@ func (s *Store) WritePresence(ctx context.Context, p store.PresenceWrite) (held 
 		return nil
 	})
 	return held && err == nil, err
+}
+
+// countPlaces returns the queries that count a change of each place. They also count in its bucket, which processes of release 0.5 follow,
+// and programs whose wrapper of the store hides store.ExactKeys.
+func (s *Store) countPlaces(p store.PresenceWrite) (queries []Query) {
+	for _, name := range p.Counters(s.tables) {
+		queries = append(queries, counterAdd.with(Args{"source": name}))
+	}
+	topic, counted := store.PresenceTopic, map[string]bool{}
+	topic.Exact = true
+	for _, row := range slices.Concat(p.Set, p.Remove) {
+		if !counted[row.Place] {
+			counter, entry := tables.NewEntry(topic, row.Place)
+			counted[row.Place], queries = true, append(queries, keyCounterAdd.with(Args{"source": counter, "entry": entry}))
+		}
+	}
+	return queries
 }
 
 // renewPresence begins or renews a lease. It returns false if the lease has expired.

@@ -1,11 +1,15 @@
 // Package tables contains what the drivers decide alike about the tables that live queries follow: the names of counters and
 // triggers, and which triggers to create or drop.
 //
-// A table has three kinds of counters:
+// A table has these counters:
 //
 //	orders                  changes that may concern any row, such as MarkChanged; all queries follow it
 //	orders/rows             changes seen by the triggers without a key
-//	orders/customer_id/17   changes to rows whose key is in bucket 17
+//	orders/customer_id/#c   changes to rows whose key has a fingerprint that ends with c; its rows list these keys (keys.go)
+//	orders/customer_id/#    changes that the triggers of this key cannot attribute to one value
+//	orders/customer_id/17   changes to rows whose key is in bucket 17, seen by the triggers of a key without Table.Exact
+//
+// The counters with "#" are in the table key_changes, and the others in row_changes.
 //
 // Each key has its own triggers, so programs that follow one table in different ways do not replace each other's triggers.
 //
@@ -24,7 +28,7 @@ import (
 )
 
 const (
-	// Buckets is the number of counters of a key.
+	// Buckets is the number of counters of a key without Table.Exact.
 	Buckets = 256
 	// MaxReaders is the largest default for the number of concurrent reads of one store.
 	MaxReaders = 12
@@ -42,39 +46,61 @@ func ReadersWithin(pool int) int {
 	return max(1, min(MaxReaders, pool/2))
 }
 
-// Counter returns the name of the counter that the triggers of t use. If t has a key, they append the bucket.
+// Counter returns the name of the counter that the triggers of t use. If t has a key, they append the bucket or a digit of the fingerprint.
 func Counter(t store.Table) string {
-	if t.Key == "" {
+	switch {
+	case t.Key == "":
 		return t.Name + "/rows"
+	case t.Exact:
+		return t.Name + "/" + t.Key + keyMark
 	}
 	return t.Name + "/" + t.Key + "/"
 }
 
-// Counters implements CountersOf of store.Tables, for triggers that choose the bucket by hash.
-//
-// Values that a collation considers equal must share a counter. So case and trailing spaces are ignored. A value that is not
-// printable ASCII may equal any other: triggers count it for the whole table, and a query for it follows all buckets.
-func Counters(t store.Table, key string, hash func(string) byte) []string {
+// Hashes are the functions that the triggers of a database compute from a key.
+type Hashes struct {
+	Bucket func(string) byte
+	Key    func(string) uint32 // has 28 bits
+}
+
+// SHA256 takes the first bits of a key's SHA-256, which PostgreSQL, MySQL and MariaDB can all compute.
+var SHA256 = Hashes{Bucket: func(key string) byte { return sha256.Sum256([]byte(key))[0] }, Key: sha256Key}
+
+// Counters implements CountersOf of store.Tables.
+func (h Hashes) Counters(t store.Table, key string) []string {
 	names := []string{t.Name}
 	switch {
 	case t.IsTopic() && t.Key == "":
-	case t.IsTopic(): // the store itself counts in the bucket
-		names = append(names, Counter(t)+strconv.Itoa(int(SHA256(key))))
 	case t.Key == "":
 		names = append(names, Counter(t))
-	case strings.ContainsFunc(key, func(r rune) bool { return r < ' ' || r > '~' }):
-		for bucket := range Buckets {
-			names = append(names, Counter(t)+strconv.Itoa(bucket))
-		}
+	case t.Exact:
+		names = append(names, keyCounters(t, h.Fingerprint(t, key))...)
+	case t.IsTopic(): // the store itself counts in the bucket
+		names = append(names, Counter(t)+strconv.Itoa(int(SHA256.Bucket(key))))
+	case mayEqualAny(key):
+		names = append(names, buckets(t)...)
 	default:
-		bucket := hash(strings.ToLower(strings.TrimRight(key, " ")))
-		names = append(names, Counter(t)+strconv.Itoa(int(bucket)))
+		names = append(names, Counter(t)+strconv.Itoa(int(h.Bucket(fold(key)))))
 	}
 	return names
 }
 
-// SHA256 returns the first byte of a key's SHA-256, which PostgreSQL, MySQL and MariaDB can all compute.
-func SHA256(key string) byte { return sha256.Sum256([]byte(key))[0] }
+func buckets(t store.Table) (names []string) {
+	t.Exact = false
+	for bucket := range Buckets {
+		names = append(names, Counter(t)+strconv.Itoa(bucket))
+	}
+	return names
+}
+
+// fold removes case and trailing spaces from a key, because values that a collation considers equal must be counted together.
+func fold(key string) string { return strings.ToLower(strings.TrimRight(key, " ")) }
+
+// mayEqualAny reports whether a key is not printable ASCII, so that a collation may consider it equal to any other. Triggers count such
+// a value for all keys, and a query for it follows all keys.
+func mayEqualAny(key string) bool {
+	return strings.ContainsFunc(key, func(r rune) bool { return r < ' ' || r > '~' })
+}
 
 // Used turns the tables that a read used into store.RowsResult.Tables. A table with a dot may be in another database, whose name can
 // begin with the store's prefix.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -36,6 +35,7 @@ type Definition struct {
 	Create   []string
 	Function string // that it executes, without its schema; empty if triggers have bodies of their own
 	Replica  bool   // it fires for replicated changes, and not for the others
+	Counters string // the table in which its function counts; empty without a function
 }
 
 // Installed is a trigger in the database.
@@ -54,15 +54,18 @@ const (
 	Elsewhere = "it is in another database: " + markIt
 
 	markIt   = "call MarkChanged after each change, which ends this warning"
-	wasTable = ". A table had this name before, so first delete its rows in the store's table of row changes: those whose source is %q or begins with %q"
+	wasTable = ". A table had this name before, so first delete its rows in the store's tables of row and key changes: those whose source is %q or begins with %q"
 )
 
 // RequireMark returns the error of Define for a relation whose changes only MarkChanged can count. It returns nil once the relation
 // has a counter, which shows that the application marks it. That shows nothing if triggers have counted under the same name.
 func RequireMark(ctx context.Context, db store.Tables, t store.Table, reason string) error {
 	names := []string{t.Name, Counter(store.Table{Name: t.Name})}
-	for bucket := 0; t.Key != "" && bucket < Buckets; bucket++ {
-		names = append(names, Counter(t)+strconv.Itoa(bucket))
+	if t.Key != "" {
+		names = append(names, buckets(t)...)
+	}
+	if t.Exact {
+		names = append(names, keyCounters(t, "")...)
 	}
 	counters, err := db.Counters(ctx, names)
 	if err != nil {

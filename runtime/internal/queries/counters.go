@@ -1,0 +1,149 @@
+package queries
+
+import (
+	"math"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+// counter is a counter that results watch. Engine.mu guards it.
+//
+// Each poll compares it with the poll before, and marks the watches that the difference may concern. So a watch learns of every change
+// that commits after it was added.
+type counter struct {
+	name    string
+	watches map[string]map[*watch]struct{} // by the fingerprint of their key; "" if each change concerns them
+	polled  bool                           // last is the answer of a poll
+	last    store.KeyChanges
+}
+
+// watch connects a result with one of its counters. The result is behind while has is less than needs. Engine.mu guards it.
+type watch struct {
+	result      *result
+	counter     *counter
+	table       *store.Table // of the query
+	fingerprint string
+	ofRule      bool // the query's rule reads the table
+
+	needs  int64 // the sum at the last poll that found a change for the result
+	has    int64 // the sum in the last read, or unknown
+	rights int64 // the sum up to which the last snapshot reports the changes of rights, or unknown
+}
+
+// unknown is less than any sum.
+const unknown = -1
+
+// watchTables adds a result to the counters of its tables, in place of those that it has watched. It is then behind. engine.mu is held.
+func (r *result) watchTables() {
+	e := r.engine
+	r.unwatchTables()
+	for i, table := range r.query.tables {
+		names := e.cfg.Store.CountersOf(table, r.keys[i])
+		if table.Exact {
+			last := len(names) - 1
+			r.watch(i, names[last], e.exact.Fingerprint(table, r.keys[i]))
+			names = names[:last]
+		}
+		if e.triggers.mayUseBuckets(table) {
+			names = append(names, e.cfg.Store.CountersOf(withBuckets(table), r.keys[i])[1:]...) // the first is that of the table
+		}
+		for _, name := range names {
+			r.watch(i, name, "")
+		}
+	}
+}
+
+// watch adds a result to a counter of the query's table with an index.
+func (r *result) watch(index int, name, fingerprint string) {
+	table := &r.query.tables[index]
+	c := r.engine.counters[name]
+	if c == nil {
+		c = &counter{name: name, watches: map[string]map[*watch]struct{}{}}
+		r.engine.counters[name] = c
+	}
+	if c.watches[fingerprint] == nil {
+		c.watches[fingerprint] = map[*watch]struct{}{}
+	}
+	w := &watch{
+		result: r, counter: c, table: table, fingerprint: fingerprint, ofRule: slices.Contains(r.query.LiveQuery.RuleTables, table.Name),
+		has: unknown, rights: unknown,
+	}
+	c.watches[fingerprint][w] = struct{}{}
+	r.watches = append(r.watches, w)
+}
+
+// unwatchTables removes a result from its counters, and forgets those that no other result watches. engine.mu is held.
+func (r *result) unwatchTables() {
+	for _, w := range r.watches {
+		c := w.counter
+		delete(c.watches[w.fingerprint], w)
+		if len(c.watches[w.fingerprint]) == 0 {
+			delete(c.watches, w.fingerprint)
+		}
+		if len(c.watches) == 0 {
+			delete(r.engine.counters, c.name)
+		}
+		w.needs = math.MaxInt64 // no poll marks it any more, but a running read may still ask it
+	}
+	r.watches = nil
+}
+
+// counterNames returns the names of the counters of watches.
+func counterNames(watches []*watch) []string {
+	names := make([]string, len(watches))
+	for i, w := range watches {
+		names[i] = w.counter.name
+	}
+	return names
+}
+
+// hasKeys reports whether a watch is concerned only by the changes of its key.
+func (c *counter) hasKeys() bool { return len(c.watches) > 1 || c.watches[""] == nil }
+
+// advance records what a poll has read, and calls mark for each watch that the change since the last poll may concern.
+func (c *counter) advance(now store.KeyChanges, mark func(*watch)) {
+	changed := !c.polled || now.Sum != c.last.Sum
+	c.polled, c.last = true, now
+	markAll := func(watches map[*watch]struct{}) {
+		for w := range watches {
+			w.needs = now.Sum
+			mark(w)
+		}
+	}
+	switch {
+	case !changed:
+	case now.Complete:
+		markAll(c.watches[""])
+		for _, key := range now.Keys {
+			markAll(c.watches[key])
+		}
+	default:
+		for _, watches := range c.watches {
+			markAll(watches)
+		}
+	}
+}
+
+// isUnchanged reports whether the result's rows are the same at two sums of the counter. If the sums differ, the last poll must have
+// seen the later one, and have found only changes of other keys.
+func (w *watch) isUnchanged(from, to int64) bool {
+	return from == to || w.needs <= from && from < to && w.counter.polled && to == w.counter.last.Sum
+}
+
+// isBehind reports whether a poll has found a change that the last snapshot may lack. engine.mu is held.
+func (r *result) isBehind() bool {
+	return slices.ContainsFunc(r.watches, func(w *watch) bool { return w.has < w.needs })
+}
+
+// isAhead reports whether a result has seen more than the last poll. engine.mu is held.
+func (r *result) isAhead() bool {
+	return slices.ContainsFunc(r.watches, func(w *watch) bool { return w.counter.polled && max(w.has, w.rights) > w.counter.last.Sum })
+}
+
+// forgetSums makes a result behind, because the database may have lost commits that it has seen. engine.mu is held.
+func (r *result) forgetSums() {
+	for _, w := range r.watches {
+		w.has, w.rights = unknown, unknown
+	}
+}
