@@ -6,12 +6,13 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-go/lockstep/livequery"
 )
 
 // ShownTeam is the name in the switcher. Each page of a team has it, and assets/app.css hides the page if its rule refuses.
-var ShownTeam = forMembers(livequery.New("shown_team", readTeamName, "teams").Key("teams", "id"))
+var ShownTeam = forMembers(livequery.New("shown_team", readTeamName, "teams").Key("teams", "id")).Every(15 * time.Minute)
 
 func readTeamName(ctx context.Context, tx *sql.Tx, team TeamID) (string, error) {
 	var name string

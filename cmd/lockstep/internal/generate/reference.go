@@ -73,6 +73,19 @@ func (f *field) StaysInTeam() bool {
 	return f.of.IsTeam && (f.Target.Table == f.of.Many || f.of.tables.isPerTeam(string(f.Target.Table)))
 }
 
+// JoinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
+// must not read another owner's row, which the foreign key permits. The foreign key of a reference within a team includes the team.
+func (f *field) JoinCondition() string {
+	t := f.Target
+	return t.Alias + ".id = " + f.Qualified() + textIf(t.IsOwned(), sameOwner(t.Alias+".", f.of.Alias()+"."))
+}
+
+// sameOwner returns the end of a condition, which compares the owner of a row with that of the row that refers to it. The arguments are
+// prefixes of columns. The concatenation keeps PostgreSQL from using an index on the owner, which would read all of that owner's rows.
+func sameOwner(referred, referring string) string {
+	return " AND " + referred + "owner || '' = " + referring + "owner"
+}
+
 // IsMember reports whether the field names a member of its row's team.
 func (f *field) IsMember() bool { return f.of.IsTeam && f.Target.Table == "users" }
 
@@ -108,7 +121,8 @@ func (t target) Label(prefix string) string {
 	if next := t.label[0]; next.refersTo != "" {
 		inner := target{Table: name(next.refersTo), label: t.label[1:]}
 		outer := cmp.Or(prefix, string(t.Table)+".")
-		condition := "id = " + outer + next.name + textIf(next.hasTeamKey, " AND team_id = "+outer+"team_id")
+		condition := "id = " + outer + next.name + textIf(next.hasTeamKey, " AND team_id = "+outer+"team_id") +
+			textIf(next.refersToOwned, sameOwner("", outer))
 		return fmt.Sprintf("(SELECT %s FROM %s WHERE %s)", inner.Label(""), inner.Table, condition)
 	}
 	if _, isKnown := t.shown().kind(); isKnown || t.shown().isText() {

@@ -50,6 +50,7 @@ func planResource(app *application, request request) (addition, error) {
 		namesUsers := slices.ContainsFunc(r.Followed(), func(t target) bool { return t.Table == "users" })
 		notes = append(notes, "Without --team, these rows belong to no team."+textIf(namesUsers, " Their form shows the members of ALL teams."))
 	}
+	notes = append(notes, r.notesOnTablesWithoutKey()...)
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
@@ -151,6 +152,11 @@ func (r *resource) freeAlias(letter string) string {
 // References returns the fields that hold the id of a row.
 func (r *resource) References() []*field { return r.fieldsWhere((*field).IsReference) }
 
+// RefersToOwned reports whether a field refers to a table whose rows are private to users.
+func (r *resource) RefersToOwned() bool {
+	return slices.ContainsFunc(r.References(), func(f *field) bool { return f.Target.IsOwned() })
+}
+
 // Enums returns the fields that have a list of values.
 func (r *resource) Enums() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.Values != nil })
@@ -190,6 +196,36 @@ func (r *resource) Followed() []target {
 		}
 	}
 	return followed
+}
+
+// notesOnTablesWithoutKey tells the developer which tables cause reads for all owners or teams, and how to avoid those reads.
+func (r *resource) notesOnTablesWithoutKey() []string {
+	if r.Scope() == nil {
+		return nil
+	}
+	group := "owner"
+	if r.IsTeam {
+		group = "team"
+	}
+	var notes []string
+	for _, t := range r.Followed() {
+		if t.Scope != nil {
+			continue
+		}
+		change := "Each change of the table " + string(t.Table)
+		remedy := fmt.Sprintf("give each %s separate %s, or store the label", group, t.Table.Words())
+		if t.Table == "users" {
+			change += ", such as a registration,"
+			remedy = "store the user's name"
+		}
+		notes = append(notes,
+			fmt.Sprintf("%s reads the open lists of %s again for ALL %ss.", change, r.Many.Words(), group),
+			fmt.Sprintf("  If that happens often, %s in each %s.", remedy, r.One.Words()))
+	}
+	if notes == nil {
+		return nil
+	}
+	return append(notes, `  Lockstep's docs/reference/generate.md has the steps, under "Tables without a key".`)
 }
 
 // RowsOf returns the code for the rows in the scope of a variable, which is the request r, or else the parameters of a query.

@@ -113,7 +113,7 @@ func (r *resource) insertParents(p parent, fields []*field, filled ...string) []
 		label := r.tables.label(table)
 		var names, values []string
 		for _, c := range r.tables[table] {
-			if !c.isRequired && !c.isTeam && c.name != "id" && (label == nil || c != label[0]) {
+			if !c.isRequired && !c.isTeam && c.name != "id" && (label == nil || c.name != label[0].name) {
 				continue
 			}
 			if c.name != "owner" && !c.isTeam {

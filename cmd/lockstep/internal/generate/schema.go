@@ -34,6 +34,8 @@ type column struct {
 	isTeam     bool   // it has the team of its row; markTeams sets it
 	hasTeamKey bool   // with team_id, it is a foreign key, or a unique key if it is the id
 	unit       string // "cents" if its line ends with that comment
+
+	refersToOwned bool // the rows of refersTo have owners; only label sets it
 }
 
 // The expressions match SQL in lower case, with single spaces, and without comments and double quotes.

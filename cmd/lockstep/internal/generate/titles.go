@@ -67,6 +67,7 @@ func (s schema) label(table string, visited ...string) columns {
 			return columns{c}
 		case s[c.refersTo].has("id") && s.mayShow(table, c):
 			if rest := s.label(c.refersTo, visited...); rest != nil {
+				c.refersToOwned = s[c.refersTo].scope() == ownerScope
 				return append(columns{c}, rest...)
 			}
 		}
