@@ -124,7 +124,8 @@ func BenchmarkPoll(b *testing.B) {
 // pollBuffers returns how many buffers the store's statement reads for these counters.
 func pollBuffers(s *storetest.Schema, o opened, names []string) float64 {
 	var text []byte
-	if err := s.DB.QueryRow("EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) "+postgres.Texts(o.Store)["AllCounters"], names, 0).Scan(&text); err != nil {
+	poll := postgres.Placed(postgres.Statements["AllCounters"], o.cfg.Schema, "lockstep_")
+	if err := s.DB.QueryRow("EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) "+poll, names, 0).Scan(&text); err != nil {
 		s.Fatal(err)
 	}
 	var plans []struct{ Plan map[string]any }
