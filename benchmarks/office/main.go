@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -12,10 +13,12 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
 )
 
 var (
-	postgresURL = flag.String("server", "postgres://postgres@127.0.0.1:5432/postgres",
+	postgresURL = flag.String("server", starter.DefaultServer,
 		"a PostgreSQL server on this machine, on which the database "+databaseName+" is created")
 	databases = flag.String("databases", "sqlite,postgres", "the databases to measure")
 	sizes     = flag.String("rows", "100000,10000", "the sizes of the table")
@@ -28,6 +31,11 @@ var (
 	folders   = flag.String("app", "", "keep the application in this `folder`, or measure the one that is there; several with commas take turns")
 	quick     = flag.Bool("quick", false, "only show that it runs")
 )
+
+var recipe = starter.Recipe{Name: "office", Resources: []string{
+	"--shared categories name:string",
+	"--shared products name:string price:money stock:int status:enum:draft,active notes:text? released:date? category:references",
+}}
 
 func main() {
 	flag.Parse()
@@ -75,11 +83,25 @@ func run(ctx context.Context) (err error) {
 	return nil
 }
 
+// buildApplication creates the application unless the folder has one, and returns the path of its program.
+func buildApplication(ctx context.Context, folder, scratch string) (string, error) {
+	folder = cmp.Or(folder, filepath.Join(scratch, "app"))
+	if err := recipe.Generate(ctx, folder); err != nil {
+		return "", err
+	}
+	files := map[string]string{}
+	if *profiles != "" {
+		files["office_profiler.go"] = starter.Profiler
+	}
+	return starter.Build(ctx, folder, scratch, files)
+}
+
 func chosenOffices() (offices []*office, err error) {
-	for kind := range strings.SplitSeq(*databases, ",") {
-		if kind != "sqlite" && kind != "postgres" {
-			return nil, fmt.Errorf("-databases has %q, and takes sqlite and postgres", kind)
-		}
+	kinds, err := starter.ParseKinds(*databases)
+	if err != nil {
+		return nil, err
+	}
+	for _, kind := range kinds {
 		for size := range strings.SplitSeq(*sizes, ",") {
 			rows, err := strconv.Atoi(size)
 			if err != nil || rows < 1 {

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
+
+	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
 )
 
 // office is the application on one database, with its open pages. run sets db, app and user.
@@ -18,7 +20,7 @@ type office struct {
 	order  string // the field by which a fifth of the pages is sorted
 
 	db   *database
-	app  *application
+	app  *starter.Application
 	user *user
 }
 
@@ -31,14 +33,15 @@ type scene struct {
 
 // run starts the application on a new database, opens the pages, and prints the figures of each scene.
 func (o *office) run(ctx context.Context, program, scratch string) (err error) {
-	if o.db, err = createDatabase(ctx, o.kind, scratch); err != nil {
+	o.db = &database{}
+	if o.db.Database, err = starter.CreateDatabase(ctx, o.kind, *postgresURL, databaseName, scratch); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, o.db.drop()) }()
-	if o.app, err = startApplication(ctx, program, o.db.address); err != nil {
+	defer func() { err = errors.Join(err, o.db.Drop()) }()
+	if o.app, err = starter.Start(ctx, program, o.db.Database); err != nil {
 		return err
 	}
-	defer o.app.stop()
+	defer o.app.Stop()
 	if err := o.db.fill(ctx, o.rows); err != nil {
 		return err
 	}
@@ -96,31 +99,34 @@ func (o *office) measure(ctx context.Context, s scene) error {
 	time.Sleep(2 * time.Second) // connections open, and statements are prepared
 	profiled := make(chan error, 1)
 	go func() { profiled <- o.profile(ctx, s) }()
-	before, err := o.readUsage(ctx)
+	changesBefore := o.db.changes.Load()
+	before, err := starter.ReadUsage(ctx, o.app, o.db.Database)
 	if err != nil {
 		return err
 	}
 	var delays, loads []time.Duration
-	for len(delays) == 0 || time.Since(before.at) < s.duration {
+	for len(delays) == 0 || time.Since(before.At) < s.duration {
 		next := time.After(700*time.Millisecond + rand.N(600*time.Millisecond)) // so commits fall anywhere between two polls
 		delay, err := o.rename(ctx, watched)
 		if err != nil {
 			return err
 		}
 		began := time.Now()
-		if _, err := o.user.get(ctx, fmt.Sprint("/products?status=draft&page=", len(loads)+2)); err != nil {
+		if _, err := o.user.Get(ctx, fmt.Sprint("/products?status=draft&page=", len(loads)+2)); err != nil {
 			return err
 		}
 		delays, loads = append(delays, delay), append(loads, time.Since(began))
 		<-next
 	}
-	after, err := o.readUsage(ctx)
+	after, err := starter.ReadUsage(ctx, o.app, o.db.Database)
 	if err != nil {
 		return err
 	}
-	used := after.since(before)
+	changes := float64(o.db.changes.Load()-changesBefore) / after.At.Sub(before.At).Seconds()
+	used := after.Since(before)
+	backends := used.Backends + used.OwnBackends
 	fmt.Printf("| %d | %s | %d | %s | %s | %.1f | %.2f | %.2f | %d | %d | %d |\n", o.number, o.kind, o.rows, o.order, s.name,
-		used.changes, used.program+used.backends, used.backends, median(delays).Milliseconds(), slices.Max(delays).Milliseconds(), median(loads).Milliseconds())
+		changes, used.Program+backends, backends, median(delays).Milliseconds(), slices.Max(delays).Milliseconds(), median(loads).Milliseconds())
 	return <-profiled
 }
 
@@ -140,7 +146,7 @@ func (o *office) profile(ctx context.Context, s scene) error {
 	if *profiles == "" {
 		return nil
 	}
-	return o.app.saveProfile(ctx, filepath.Join(*profiles, fmt.Sprintf("%d-%s-%d-%s-%s.pprof", o.number, o.kind, o.rows, o.order, s.name)), s.duration)
+	return o.app.SaveProfile(ctx, filepath.Join(*profiles, fmt.Sprintf("%d-%s-%d-%s-%s.pprof", o.number, o.kind, o.rows, o.order, s.name)), s.duration)
 }
 
 func median(times []time.Duration) time.Duration {
