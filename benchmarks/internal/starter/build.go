@@ -44,6 +44,9 @@ func (r Recipe) Generate(ctx context.Context, folder string) error {
 	if _, err := os.Stat(filepath.Join(folder, "go.mod")); err == nil {
 		return nil
 	}
+	if err := os.MkdirAll(filepath.Dir(folder), 0o750); err != nil {
+		return err
+	}
 	if r.Checkout == "" {
 		if r.Checkout, err = runGo(ctx, ".", "list", "-m", "-f", "{{.Dir}}", "github.com/lockstep-go/lockstep"); err != nil {
 			return err
