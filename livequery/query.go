@@ -83,7 +83,8 @@ func (q *Query[P, T]) Every(d time.Duration) *Query[P, T] {
 }
 
 // Key declares that the query reads only those rows of a table in which a column equals its parameter. A change of a row then causes
-// reads for about one in 256 values of the parameter, instead of all. Use it if many viewers each see their own rows.
+// reads only for that row's value, instead of all. Use it if many viewers each see their own rows. If the function reads other rows of
+// the table too, their changes appear only after Every.
 //
 // The column holds integers, text or UUIDs. If P is a struct, the parameter is its field that has the column's name in JSON. Call Key
 // where the query is defined.

@@ -50,8 +50,7 @@ const manyPeople = 100
 //
 // While no page is at a place, presence reads and writes nothing. A process collects arrivals, departures and changed activities for
 // 100 ms, and writes up to 1,000 of them in one transaction. Another tab, a reload and continued typing write nothing. Without changes, the
-// process renews one row every 5 seconds. It reads each place that its pages show after each change, and every 4 seconds. A change also
-// causes reads of about one in 256 other places.
+// process renews one row every 5 seconds. It reads each place that its pages show after each change, and every 4 seconds.
 //
 // A list has at most 10,000 people, and one who is connected to two processes counts twice. If a list that is not [People.Shared] exceeds
 // 100 people, the log has a hint.
