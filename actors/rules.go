@@ -82,7 +82,7 @@ func Otherwise(policy Policy) Rule { return rule.NewFallback(policy) }
 
 // Readers returns the rule for who may read an actor of the type: its pages and their updates, its snapshot, its queries and the results of
 // its workflows. The function gets the id of the actor. Each of these parts can have a rule in addition. The
-// function is called for the actor and again for each part that a page shows, so cache a lookup that is expensive.
+// function is called for the actor and can be called again for each part that a page shows, so cache a lookup that is expensive.
 func (t *Type[S]) Readers(allow func(ctx context.Context, id string) error) Rule {
 	return rule.New(rule.Subject{Right: rule.Read, Type: t.Name()}, rule.ByID(allow))
 }
@@ -226,7 +226,7 @@ func (s *ruleSet) mayOperate(ctx context.Context, r AdminRequest) error {
 // ask asks the rule for a subject. If there is none, it asks the function of the policy of Otherwise, which may be nil.
 func (s *ruleSet) ask(ctx context.Context, subject rule.Subject, otherwise func(context.Context, Request) error, r Request) error {
 	if decide := s.rules[subject]; decide != nil {
-		return decide(ctx, r.ID, r.Input)
+		return rule.Ask(ctx, s, subject, decide, r.ID, r.Input)
 	}
 	if otherwise != nil {
 		return otherwise(ctx, r)

@@ -31,45 +31,57 @@ func newAccess(c Config) access {
 // askPolicies is the innermost SubscribeFunc.
 func (a *access) askPolicies(ctx context.Context, r actors.Request) error {
 	ctx = rule.AsVisitor(ctx)
-	if a.wrapped {
-		if seen, ok := ctx.Value(seenKey{}).(*context.Context); ok {
-			*seen = ctx
-		}
+	check := new(rule.Check)
+	if seen, ok := ctx.Value(seenKey{}).(*seenByPolicies); ok {
+		seen.ctx, seen.check = ctx, check
 	}
-	if err := a.source.MaySubscribe(ctx, r); err != nil {
+	if err := a.source.MaySubscribe(check.Context(ctx), r); err != nil {
 		return err
 	}
 	r.Operation = actors.SnapshotOp
-	return a.source.MayQuery(ctx, r)
+	return a.source.MayQuery(check.Context(ctx), r)
 }
 
-// seenKey is the key of a pointer to the context that the policies saw.
+// seenKey is the key of a *seenByPolicies.
 type seenKey struct{}
+
+// seenByPolicies is how askPolicies has asked.
+type seenByPolicies struct {
+	ctx   context.Context
+	check *rule.Check
+}
 
 // follow asks whether the viewer in ctx may follow an actor. The context that it returns is the viewer's, with the values that the
 // middleware added. An error or a panic refuses.
 func (a *access) follow(ctx context.Context, actor actors.Address) (context.Context, error) {
-	request := actors.Request{Type: actor.Type, ID: actor.ID}
+	ctx, _, err := a.beginCheck(ctx, actor)
+	return ctx, err
+}
+
+// beginCheck is follow for a caller that asks about the actor's components right afterwards. It passes the check to query.
+func (a *access) beginCheck(ctx context.Context, actor actors.Address) (context.Context, *rule.Check, error) {
+	var seen seenByPolicies
+	err := a.ask(context.WithValue(ctx, seenKey{}, &seen), actors.Request{Type: actor.Type, ID: actor.ID}, a.subscribe)
 	if !a.wrapped {
-		return ctx, a.ask(ctx, request, a.askPolicies)
+		return ctx, seen.check, err
 	}
-	var seen context.Context
-	err := a.ask(context.WithValue(ctx, seenKey{}, &seen), request, a.subscribe)
-	if err == nil && seen == nil {
+	if err == nil && seen.ctx == nil {
 		err = errors.New("middleware of Config.Subscribe must pass on a context that is made from its own")
 		a.log.Error("a subscribe was refused", "type", actor.Type, "error", err)
-	} else if errors.Is(err, actors.ErrUnauthorized) && seen == nil { // the runtime logs what the policies refuse
+	} else if errors.Is(err, actors.ErrUnauthorized) && seen.ctx == nil { // the runtime logs what the policies refuse
 		a.log.Info("a subscribe was refused by middleware of Config.Subscribe", "type", actor.Type)
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return withValues{ctx, context.WithoutCancel(seen)}, nil
+	return withValues{ctx, context.WithoutCancel(seen.ctx)}, seen.check, nil
 }
 
-// query asks whether the viewer in ctx may see a component or value.
-func (a *access) query(ctx context.Context, actor actors.Address, operation string) error {
-	return a.ask(ctx, actors.Request{Type: actor.Type, ID: actor.ID, Operation: operation}, a.source.MayQuery)
+// query asks whether the viewer in ctx may see a component or value. The check may be nil.
+func (a *access) query(ctx context.Context, check *rule.Check, actor actors.Address, operation string) error {
+	return a.ask(ctx, actors.Request{Type: actor.Type, ID: actor.ID, Operation: operation}, func(ctx context.Context, r actors.Request) error {
+		return a.source.MayQuery(check.Context(ctx), r)
+	})
 }
 
 func (a *access) ask(ctx context.Context, r actors.Request, f SubscribeFunc) error {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 )
 
@@ -13,6 +14,7 @@ import (
 type inquiry struct {
 	page      *page
 	actor     *viewing
+	check     *rule.Check // that the questions continue, or nil
 	asked     []string
 	undecided bool // the policy could not decide about an operation, which is not recorded
 	changed   bool // an answer has replaced the opposite one
@@ -23,7 +25,7 @@ func (p *page) inquire(v *viewing) inquiry { return inquiry{page: p, actor: v} }
 // allows reports whether the viewer may see a component or value.
 func (q *inquiry) allows(operation string) bool {
 	if !slices.Contains(q.asked, operation) {
-		err := q.page.hub.access.query(q.actor.ctx, q.actor.Topic.Actor, operation)
+		err := q.page.hub.access.query(q.actor.ctx, q.check, q.actor.Topic.Actor, operation)
 		if errors.Is(err, actors.ErrUndecided) || q.page.ctx.Err() != nil {
 			q.undecided = true
 			return false
@@ -107,15 +109,17 @@ func (p *page) recheckActor(v *viewing) {
 // is undecided, the page may get each view that was read before the call.
 func (p *page) renewRights(v *viewing) (inquiry, error) {
 	latest := v.Topic.Latest()
-	ctx, err := p.hub.access.follow(p.ctx, v.Topic.Actor)
+	ctx, check, err := p.hub.access.beginCheck(p.ctx, v.Topic.Actor)
 	if err != nil {
 		return inquiry{}, err
 	}
 	v.ctx = ctx
 	q := p.inquire(v)
+	q.check = check
 	for _, operation := range v.Operations() {
 		q.allows(operation)
 	}
+	q.check = nil // later questions may be about a later view
 	if !q.undecided {
 		v.Allow(latest)
 	}

@@ -1,0 +1,34 @@
+package rule_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/internal/rule"
+)
+
+func TestCheckRemembersOnlyWhatARuleHasAllowedWithItsOwnContext(t *testing.T) {
+	type userKey struct{}
+	ctx := new(rule.Check).Context(t.Context())
+	var inRule func() context.Context
+	wantAsked := func(what string, ctx context.Context, policy, id string, answer error, want bool) {
+		t.Helper()
+		asked := false
+		err := rule.Ask(ctx, policy, rule.Subject{Type: "room"}, func(ctx context.Context, _ string, _ any) error {
+			asked, inRule = true, func() context.Context { return ctx }
+			return answer
+		}, id, nil)
+		if asked != want || !errors.Is(err, answer) {
+			t.Errorf("%s: the rule was asked: %t, and the answer is %v", what, asked, err)
+		}
+	}
+	denied := errors.New("denied")
+	wantAsked("a refusal", ctx, "first", "1", denied, true)
+	wantAsked("after a refusal", ctx, "first", "1", nil, true)
+	wantAsked("a repeat", ctx, "first", "1", nil, false)
+	wantAsked("a call by the rule", inRule(), "first", "1", denied, true)
+	wantAsked("another id", ctx, "first", "2", denied, true)
+	wantAsked("another policy", ctx, "second", "1", denied, true)
+	wantAsked("another user", context.WithValue(ctx, userKey{}, "ben"), "first", "1", denied, true)
+}
