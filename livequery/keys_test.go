@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/a-h/templ"
+
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -24,12 +26,14 @@ var (
 	// tablesOf05 are the tables of myOrders and of the other queries, as release 0.5 follows them.
 	tablesOf05 = []store.Table{{Name: "orders", Key: "customer_id"}, {Name: "orders"}, {Name: "customers"}}
 
-	myOrders = livequery.New("my_orders", func(ctx context.Context, tx *sql.Tx, customer int) (n string, err error) {
-		err = tx.QueryRowContext(ctx, fmt.Sprint("SELECT count(*) FROM orders WHERE customer_id = ", customer)).Scan(&n)
-		return n, err
-	}, "orders").Key("orders", "customer_id").Every(time.Hour)
-	myCount = views.Component1("count", myOrders, paragraph)
+	myOrders = livequery.New("my_orders", countOrdersOf, "orders").Key("orders", "customer_id").Every(time.Hour)
+	myCount  = views.Component1("count", myOrders, paragraph)
 )
+
+func countOrdersOf(ctx context.Context, tx *sql.Tx, customer int) (n string, err error) {
+	err = tx.QueryRowContext(ctx, fmt.Sprint("SELECT count(*) FROM orders WHERE customer_id = ", customer)).Scan(&n)
+	return n, err
+}
 
 // neighborsOf returns n keys that share the counter of a key, beginning with that one.
 func neighborsOf(s store.Tables, table store.Table, key, n int) (keys []int) {
@@ -223,14 +227,95 @@ func TestLogRecommendsAKeyForTheTableThatLacksOne(t *testing.T) {
 func TestResultsThatOpenTogetherAreNotReadTogetherByEvery(t *testing.T) {
 	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
 		a, _ := openCustomers(db, true)
+		db.exec("INSERT INTO customers VALUES (3, 'Cy')") // reads all of them at once
+		pass(time.Second)
+		a.wantReads(600)
 		var total, most int64
 		for range 60 {
 			pass(time.Second)
 			reads := a.store.reads.Swap(0)
 			total, most = total+reads, max(most, reads)
 		}
-		if total != 600 || most > 300 {
+		if total != 600 || most > 150 {
 			t.Errorf("%d reads in the first minute, and %d of them in one second", total, most)
 		}
+	})
+}
+
+func TestQ20_RestoreDuringASlowReadIsNoticed(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		var delay atomic.Int64
+		slow := livequery.New("slow", func(ctx context.Context, tx *sql.Tx, customer int) (string, error) {
+			defer time.Sleep(time.Duration(delay.Swap(0)))
+			return countOrdersOf(ctx, tx, customer)
+		}, "orders").Key("orders", "customer_id").Every(time.Hour)
+		a := db.start(slow)
+		p := a.open(object(slow.With(1), views.Component1("count", slow, paragraph)))
+		pass(time.Second)
+		delay.Store(int64(900 * time.Millisecond))
+		db.exec("INSERT INTO orders VALUES (9, 'open', 1)")
+		pass(250 * time.Millisecond) // the read begins
+		db.exec("BEGIN; DELETE FROM orders WHERE id = 9; DELETE FROM lockstep_key_changes; COMMIT")
+		pass(250 * time.Millisecond)
+		for id := range 30 { // these make up for the lost sum
+			db.exec("INSERT INTO orders VALUES (%d, 'open', %d)", 100+id, neighborsOf(a.store, ordersByCustomer, 1, 2)[1])
+		}
+		pass(10 * time.Second)
+		wantText(t, p, "2")
+	})
+}
+
+func TestQ20_TriggersOf05AreUsedWhileTheyCountMore(t *testing.T) {
+	for name, c := range map[string]struct{ prepare, write string }{
+		"enabled always": {
+			`DO $$ DECLARE n text; BEGIN FOR n IN SELECT tgname FROM pg_trigger WHERE tgrelid = 'orders'::regclass LOOP
+				EXECUTE 'ALTER TABLE orders ENABLE ALWAYS TRIGGER ' || n; END LOOP; END $$`,
+			"SET LOCAL session_replication_role = replica; INSERT INTO orders VALUES (9, 'open', 1)",
+		},
+		"schema of a tenant": {
+			`CREATE SCHEMA acme; CREATE TABLE acme.orders (LIKE orders);
+			DO $$ DECLARE d text; BEGIN FOR d IN SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = 'orders'::regclass LOOP
+				EXECUTE replace(d, 'ON public.orders', 'ON acme.orders'); END LOOP; END $$`,
+			"INSERT INTO acme.orders VALUES (9, 'open', 1)",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			onDatabase(t, "postgres", func(t *testing.T, db *database) {
+				db.installTriggers(tablesOf05[0])
+				db.exec("%s", c.prepare)
+				a := db.start(myOrders)
+				a.open(object(myOrders.With(1), myCount))
+				_, err := a.rt.Admin().DropUnusedTriggers(t.Context())
+				must(t, err)
+				pass(time.Second)
+				a.store.reads.Store(0)
+				db.exec("%s", c.write)
+				pass(time.Second)
+				a.wantReads(1)
+				a.wantTriggerCheck(runtime.Warn, "the triggers of orders are outdated")
+			})
+		})
+	}
+}
+
+func TestRecheckAsksTheRuleOfAQueryOnce(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		var asked, askedAboutPart atomic.Int64
+		var denied atomic.Bool
+		second := views.Component1("second", myOrders, paragraph)
+		a := db.startConfig(runtime.Config{Types: []actors.AnyType{myOrders}, InstallTriggers: true, Policy: actors.Rules(
+			myOrders.Readers(func(context.Context, int) error { asked.Add(1); return actors.AllowIf(!denied.Load()) }),
+			second.Readers(func(context.Context, string) error { askedAboutPart.Add(1); return nil }),
+		)})
+		p := a.open(object(myOrders.With(1), templ.Join(myCount, second)))
+		pass(time.Second)
+		asked.Store(0)
+		askedAboutPart.Store(0)
+		if pass(30 * time.Second); asked.Load() != 1 || askedAboutPart.Load() != 1 {
+			t.Errorf("a recheck has asked the rule of the query %d times, and that of a component %d times", asked.Load(), askedAboutPart.Load())
+		}
+		denied.Store(true)
+		pass(30 * time.Second)
+		wantDenied(t, p)
 	})
 }

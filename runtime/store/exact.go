@@ -15,8 +15,8 @@ type ExactKeys interface {
 // KeyChanges is what a counter has counted between two calls of ChangedKeys.
 type KeyChanges struct {
 	Sum int64 // at the later call, as in Counters
-	// Complete reports whether only the rows with the Keys can differ between the two calls (Q20). Otherwise any row can.
-	Complete bool
-	Keys     []string // fingerprints
-	State    any      // what the store needs for the next call
+	// Complete reports whether only the rows with these keys can differ between the two calls (Q20). Otherwise any row can.
+	Complete     bool
+	Fingerprints []string // of the changed keys
+	State        any      // what the store needs for the next call
 }

@@ -1,11 +1,9 @@
 package queries
 
 import (
-	"log/slog"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 )
 
 // manyReads is the number of reads after one change of a table beyond which the log recommends a key.
@@ -28,21 +26,16 @@ func (c causes) add(r *result) {
 	}
 }
 
-// advice remembers the tables for which the log has recommended a key.
-type advice struct{ tables sync.Map }
-
 // recommendKeys logs each table that has caused many reads, unless it was logged before.
-func (a *advice) recommendKeys(log *slog.Logger, found causes) {
+func (e *Engine) recommendKeys(found causes) {
 	for table, queries := range found {
 		reads := 0
 		for _, n := range queries {
 			reads += n
 		}
-		if reads <= manyReads {
-			continue
-		}
-		if _, logged := a.tables.LoadOrStore(table, true); !logged {
-			log.Warn("one change caused many reads of a live query: if each reads its own rows of the table, declare that with Query.Key",
+		if reads > manyReads && !e.recommended[table] {
+			e.recommended[table] = true
+			e.cfg.Logger.Warn("one change caused many reads of a live query: if each reads its own rows of the table, declare that with Query.Key",
 				"query", strings.Join(slices.Sorted(maps.Keys(queries)), ","), "reads", reads, "table", table)
 		}
 	}

@@ -1,7 +1,6 @@
 package queries
 
 import (
-	"math"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -25,10 +24,11 @@ type watch struct {
 	table       *store.Table // of the query
 	fingerprint string
 	ofRule      bool // the query's rule reads the table
+	removed     bool // no poll marks it any more, but a running read may still have it
 
 	needs  int64 // the sum at the last poll that found a change for the result
 	has    int64 // the sum in the last read, or unknown
-	rights int64 // the sum up to which the last snapshot reports the changes of rights, or unknown
+	rights int64 // the sum for which the result has last decided whether pages must ask the rule, or unknown
 }
 
 // unknown is less than any sum.
@@ -84,7 +84,7 @@ func (r *result) unwatchTables() {
 		if len(c.watches) == 0 {
 			delete(r.engine.counters, c.name)
 		}
-		w.needs = math.MaxInt64 // no poll marks it any more, but a running read may still ask it
+		w.removed = true
 	}
 	r.watches = nil
 }
@@ -98,8 +98,8 @@ func counterNames(watches []*watch) []string {
 	return names
 }
 
-// hasKeys reports whether a watch is concerned only by the changes of its key.
-func (c *counter) hasKeys() bool { return len(c.watches) > 1 || c.watches[""] == nil }
+// hasFingerprints reports whether any of the counter's watches has a fingerprint.
+func (c *counter) hasFingerprints() bool { return len(c.watches) > 1 || c.watches[""] == nil }
 
 // advance records what a poll has read, and calls mark for each watch that the change since the last poll may concern.
 func (c *counter) advance(now store.KeyChanges, mark func(*watch)) {
@@ -115,7 +115,7 @@ func (c *counter) advance(now store.KeyChanges, mark func(*watch)) {
 	case !changed:
 	case now.Complete:
 		markAll(c.watches[""])
-		for _, key := range now.Keys {
+		for _, key := range now.Fingerprints {
 			markAll(c.watches[key])
 		}
 	default:
@@ -128,7 +128,7 @@ func (c *counter) advance(now store.KeyChanges, mark func(*watch)) {
 // isUnchanged reports whether the result's rows are the same at two sums of the counter. If the sums differ, the last poll must have
 // seen the later one, and have found only changes of other keys.
 func (w *watch) isUnchanged(from, to int64) bool {
-	return from == to || w.needs <= from && from < to && w.counter.polled && to == w.counter.last.Sum
+	return from == to || !w.removed && w.needs <= from && from < to && w.counter.polled && to == w.counter.last.Sum
 }
 
 // isBehind reports whether a poll has found a change that the last snapshot may lack. engine.mu is held.

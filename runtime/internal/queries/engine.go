@@ -51,8 +51,9 @@ type Engine struct {
 	running  sync.WaitGroup
 	queries  atomic.Pointer[map[string]*Query] // by name; Add replaces the map
 	triggers triggers
-	advice   advice
 	pollNow  chan struct{} // see Written
+
+	recommended map[string]bool // the tables for which the log has recommended a key; only the polling goroutine uses it
 
 	mu           sync.Mutex // also guards the fields of results and queries that say so
 	results      map[actors.Address]*result
@@ -60,6 +61,7 @@ type Engine struct {
 	fresh        map[*result]struct{} // results for the next poll to visit: their read has ended since the last poll began
 	followed     int                  // results with followers
 	watching     int                  // of those, the results with counters
+	setbacks     int64                // polls that have failed or found a lower sum; a read during one of them may have seen a lost commit
 	polling      bool                 // a goroutine polls the counters
 	writes       int64                // calls of Written
 	polledWrites int64                // of those, before the last poll
@@ -69,7 +71,7 @@ type Engine struct {
 // New returns an engine without queries. It starts nothing.
 func New(cfg Config) *Engine {
 	e := &Engine{
-		cfg: cfg, triggers: newTriggers(), pollNow: make(chan struct{}, 1),
+		cfg: cfg, triggers: newTriggers(), pollNow: make(chan struct{}, 1), recommended: map[string]bool{},
 		results: map[actors.Address]*result{}, counters: map[string]*counter{}, fresh: map[*result]struct{}{},
 	}
 	e.exact, _ = cfg.Store.(store.ExactKeys)

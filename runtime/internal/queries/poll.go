@@ -20,12 +20,17 @@ const (
 
 // round is one poll.
 type round struct {
-	counters  map[*counter]store.KeyChanges // the answers of the poll before, and then those of this one
-	names     []string                      // of the counters, sorted
-	withKeys  map[*counter]bool             // true for those whose keys are needed even if their sum is the same
-	visit     map[*result]struct{}          // at first, the results whose reads have ended before the poll began
-	writes    int64                         // of the engine before the poll
-	newWrites int64                         // of those, since the poll before
+	counters  []polledCounter
+	visit     map[*result]struct{} // the fresh results at its beginning, and those that its answers concern
+	writes    int64                // of the engine before the poll
+	newWrites int64                // of those, since the poll before
+}
+
+// polledCounter is a counter in one poll.
+type polledCounter struct {
+	counter   *counter
+	needsKeys bool             // a watch has a fingerprint
+	answer    store.KeyChanges // of the poll before, until this poll finds a change
 }
 
 // Written reports that a process has committed changes to the application's tables. The counters are polled at once, unless writes are too
@@ -81,7 +86,7 @@ func (e *Engine) poll() {
 			e.retryFailed()
 		}
 		found, cost := e.compare(p)
-		e.advice.recommendKeys(e.cfg.Logger, found)
+		e.recommendKeys(found)
 		if charged.Before(began) {
 			charged = began
 		}
@@ -105,13 +110,10 @@ func (e *Engine) beginPoll() *round {
 		}
 		return nil
 	}
-	p := &round{counters: map[*counter]store.KeyChanges{}, withKeys: map[*counter]bool{}, visit: e.fresh, writes: e.writes, newWrites: newWrites}
+	p := &round{counters: make([]polledCounter, 0, len(e.counters)), visit: e.fresh, writes: e.writes, newWrites: newWrites}
 	e.fresh = map[*result]struct{}{}
-	for name, c := range e.counters {
-		p.counters[c], p.names = c.last, append(p.names, name)
-		if c.hasKeys() {
-			p.withKeys[c] = c.last.State == nil
-		}
+	for _, c := range e.counters {
+		p.counters = append(p.counters, polledCounter{c, c.hasFingerprints(), c.last})
 	}
 	return p
 }
@@ -120,27 +122,31 @@ func (e *Engine) beginPoll() *round {
 func (e *Engine) readCounters(p *round) error {
 	ctx, cancel := context.WithTimeout(e.ctx, readTimeout)
 	defer cancel()
-	slices.Sort(p.names)
-	counters, err := e.cfg.Store.Counters(ctx, p.names)
+	names := make([]string, len(p.counters))
+	for i, c := range p.counters {
+		names[i] = c.counter.name
+	}
+	slices.Sort(names)
+	counters, err := e.cfg.Store.Counters(ctx, names)
 	if err != nil {
 		return err
 	}
 	since := map[string]store.KeyChanges{}
-	for c, last := range p.counters {
-		isNew, hasKeys := p.withKeys[c]
-		if sum := counters.Sums[c.name]; hasKeys && (isNew || sum != last.Sum) {
-			since[c.name] = last
-		} else if sum != last.Sum {
-			p.counters[c] = store.KeyChanges{Sum: sum}
+	for i, c := range p.counters {
+		switch sum := counters.Sums[c.counter.name]; {
+		case c.needsKeys && (sum != c.answer.Sum || c.answer.State == nil): // the first answer is what the next one is compared with
+			since[c.counter.name] = c.answer
+		case sum != c.answer.Sum:
+			p.counters[i].answer = store.KeyChanges{Sum: sum}
 		}
 	}
 	if len(since) == 0 {
 		return nil
 	}
 	changes, err := e.exact.ChangedKeys(ctx, since)
-	for c := range p.withKeys {
-		if now, ok := changes[c.name]; ok {
-			p.counters[c] = now
+	for i, c := range p.counters {
+		if answer, ok := changes[c.counter.name]; ok {
+			p.counters[i].answer = answer
 		}
 	}
 	return err
@@ -151,6 +157,7 @@ func (e *Engine) readCounters(p *round) error {
 func (e *Engine) abandonPoll(p *round) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	e.setbacks++
 	for r := range p.visit {
 		if len(r.watches) > 0 { // it has not ended
 			e.fresh[r] = struct{}{}
@@ -166,8 +173,11 @@ func (e *Engine) abandonPoll(p *round) {
 func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for c, now := range p.counters {
-		c.advance(now, func(w *watch) { p.visit[w.result] = struct{}{} })
+	for _, c := range p.counters {
+		if c.answer.Sum < c.counter.last.Sum {
+			e.setbacks++
+		}
+		c.counter.advance(c.answer, func(w *watch) { p.visit[w.result] = struct{}{} })
 	}
 	if e.seenWrites != p.writes {
 		e.seenWrites = p.writes

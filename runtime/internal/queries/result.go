@@ -22,8 +22,8 @@ const (
 	firstRetry = time.Second
 	lastRetry  = time.Minute
 
-	// spacing is the average time between the first reads by Every of results that were opened together, if the interval has room for it.
-	spacing = 25 * time.Millisecond
+	// Each open result lengthens the time over which the reads by Every are spread by spreadPerResult, up to a quarter of Every.
+	spreadPerResult = 25 * time.Millisecond
 
 	// Up to maxUnused results without followers are kept for keepUnused. A page that has just loaded, reconnects or polls then subscribes
 	// without a read.
@@ -69,6 +69,7 @@ type sharedRead struct {
 	callers  int   // guarded by Engine.mu
 	urgent   bool  // a caller does not wait for the pause; guarded by Engine.mu
 	writes   int64 // of the engine when the read began
+	setbacks int64 // of the engine then
 	done     chan struct{}
 	snapshot actors.Snapshot
 	err      error
@@ -185,7 +186,7 @@ func (r *result) begin() *sharedRead {
 	if shared.callers+len(r.followers) == 0 || r.engine.ctx.Err() != nil {
 		return nil
 	}
-	shared.writes = r.engine.writes
+	shared.writes, shared.setbacks = r.engine.writes, r.engine.setbacks
 	r.next, r.reading, r.began = newSharedRead(), true, time.Now()
 	return shared
 }
@@ -222,19 +223,19 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 		signal(r.engine.pollNow) // polls plan no read of a result while it is read
 	}
 	r.publish(got.rows, got.at, r.rightsAfterRead(got))
+	if shared.setbacks != r.engine.setbacks {
+		r.forgetSums()
+	}
 	r.reportFailing()
 	shared.snapshot = r.snapshot
 	return false
 }
 
-// interval returns the time until the next read without a change. The first one is shorter by a random part, which grows with the number
-// of results. All pages connect together after a deploy, and would otherwise be read together each time. engine.mu is held.
+// interval returns the time until the next read without a change. It is shorter than Every by a random part, which grows with the number
+// of results. After a deploy or a change of a shared table, they are all read together, and would otherwise stay together. engine.mu is held.
 func (r *result) interval() time.Duration {
 	every := r.query.LiveQuery.Every
-	if r.snapshot.Digest != "" {
-		return every
-	}
-	return every - rand.N(min(every, time.Duration(len(r.engine.results)-1)*spacing)+1)
+	return every - rand.N(min(every/4, time.Duration(len(r.engine.results)-1)*spreadPerResult)+1)
 }
 
 // publish gives the followers a new snapshot if the rows or the rights have changed. engine.mu is held.

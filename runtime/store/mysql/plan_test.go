@@ -33,7 +33,7 @@ var allowedScans = map[string]string{
 var allowedSorts = map[string]string{
 	"PartitionBacklogs": "a limited number of effects", "FailedEffectsCount": "a limited number of effects",
 	"JobMessagesCount": "a limited window", "JobEffectsCount": "a limited window",
-	"Counters":      "a row for each counter",
+	"Counters": "a row for each counter", "AllCounters": "a row for each counter",
 	"WaitingActors": "a limited window", "WaitingByType": "a limited window", "ActorStatuses": "the reminders of one actor", "Timeline": "one page",
 	"ProcessList": "a row for each process", "SweepRead": "one batch", "Chain": "one page", "History": "one batch of ids", "QueueInProgress": "the effects that are in progress",
 	"OldestEffects": "a row for each partition, and then for each queue",

@@ -38,6 +38,23 @@ func TestQ14_TriggersOfExactKeysAreMissingIfTheirOwnerMayNotCount(t *testing.T) 
 	s.Counts(exactOrders, "1", "UPDATE orders SET total = 2")
 }
 
+func TestMigrationGivesTheTableOfKeysTheGrantsOfTheOtherCounters(t *testing.T) {
+	s := storetest.NewSchema(t, withTables(t, asyncCommit))
+	o, program, reader := s.Store.(opened), newRole(s), newRole(s)
+	s.Exec("DROP TABLE lockstep_key_changes", "DELETE FROM lockstep_additive_schema_migrations WHERE version = 4",
+		"GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA "+o.cfg.Schema+" TO "+program, "REVOKE ALL ON lockstep_row_changes FROM "+reader,
+		"GRANT SELECT ON lockstep_row_changes TO "+reader)
+	open(t, o.dsn, o.cfg)
+	if err := open(t, o.dsn+" role="+program, o.cfg).MergeCounters(t.Context()); err != nil {
+		t.Error(err)
+	}
+	var mayRead, mayWrite bool
+	const rights = "SELECT has_table_privilege($1, 'lockstep_key_changes', 'SELECT'), has_table_privilege($1, 'lockstep_key_changes', 'INSERT, UPDATE, DELETE')"
+	if err := s.DB.QueryRow(rights, reader).Scan(&mayRead, &mayWrite); err != nil || !mayRead || mayWrite {
+		t.Errorf("a role that may only read the counters may read: %t, write: %t, %v", mayRead, mayWrite, err)
+	}
+}
+
 func TestQ13_TableOfATenantWithTheTriggersOfExactKeysIsListed(t *testing.T) {
 	s := storetest.NewSchema(t, withTables(t, asyncCommit))
 	s.Install(exactOrders)

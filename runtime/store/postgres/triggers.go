@@ -184,6 +184,17 @@ FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
 	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND (%s) AND %s)`
 
+	// replacesAll is true if the trigger $2 for exact keys counts all that the trigger $3 with buckets counts. That one may be enabled
+	// always, or have copies in the schemas of tenants. A subscription may also deliver its counters in $4, and not those in $5.
+	replacesAll = `SELECT NOT EXISTS (
+	SELECT FROM pg_catalog.pg_trigger earlier JOIN pg_catalog.pg_class c ON c.oid = earlier.tgrelid
+	WHERE earlier.tgname = $3::text AND earlier.tgenabled IN ('O', 'A')
+		AND (c.relname = (SELECT relname FROM pg_catalog.pg_class WHERE oid = to_regclass($1::text))
+			OR to_regclass($1::text) IN (SELECT pg_partition_ancestors(c.oid)))
+		AND NOT EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = c.oid AND tgname = $2::text AND tgenabled IN (earlier.tgenabled, 'A')))
+AND (EXISTS (SELECT FROM pg_catalog.pg_subscription_rel WHERE srrelid = to_regclass($5::text))
+	OR NOT EXISTS (SELECT FROM pg_catalog.pg_subscription_rel WHERE srrelid = to_regclass($4::text)))`
+
 	// listTriggers returns the triggers whose function names a table of counters, without their copies on partitions.
 	listTriggers = `SELECT ARRAY(
 	SELECT ARRAY[t.tgname::text, t.tgrelid::regclass::text, p.oid::regprocedure::text, p.proname::text,
@@ -245,10 +256,15 @@ func (d definer) trigger(events, level string) tables.Definition {
 		create, before = fmt.Sprintf(enableForReplicas, createFunction+";\n"+create, d.quoted, name), nil
 	}
 	installed := fmt.Sprintf("tgrelid = '%s'::regclass AND tgname = '%s' AND tgfoid = to_regprocedure('%s()')", d.quoted, name, function)
+	replaces := ""
+	if buckets := d; d.table.Exact {
+		buckets.table.Exact = false
+		replaces = buckets.trigger(events, level).Name
+	}
 	return tables.Definition{
 		ID: tables.ID{Name: name, On: d.on}, Function: function[strings.LastIndex(function, ".")+1:], Replica: d.replica,
-		Counters: d.countsIn(),
-		Create:   append(before, "DO "+dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))),
+		Counters: d.countsIn(), Replaces: replaces,
+		Create: append(before, "DO "+dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))),
 	}
 }
 
@@ -309,6 +325,9 @@ func dollarQuote(tag, code string) string {
 func (c catalog) Works(ctx context.Context, d tables.Definition) (works bool, err error) {
 	text := fmt.Sprintf(triggerWorks, fires("tgrelid = to_regclass($1::text) AND tgname = $2::text", d.Replica), fmt.Sprintf(ownerMayCount, "$3::text", "$4::text"))
 	err = c.query(ctx, text, []any{d.On, d.Name, c.store.cfg.Schema, d.Counters}, &works)
+	if err == nil && works && d.Replaces != "" {
+		err = c.query(ctx, replacesAll, []any{d.On, d.Name, d.Replaces, c.counters(), c.keyCounters()}, &works)
+	}
 	return works, err
 }
 

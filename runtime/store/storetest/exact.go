@@ -53,7 +53,7 @@ func (w *keyWatch) changed() (keys []string) {
 	for _, key := range w.keys {
 		names, fingerprint := w.Store.CountersOf(w.table, key), w.Fingerprint(w.table, key)
 		if slices.ContainsFunc(names, func(name string) bool {
-			hasOtherKeys := fingerprint != "" && name == names[len(names)-1] && changes[name].Complete && !slices.Contains(changes[name].Keys, fingerprint)
+			hasOtherKeys := fingerprint != "" && name == names[len(names)-1] && changes[name].Complete && !slices.Contains(changes[name].Fingerprints, fingerprint)
 			return counters.Sums[name] != w.last[name].Sum && !hasOtherKeys
 		}) {
 			keys = append(keys, key)

@@ -234,9 +234,11 @@ func BenchmarkTriggers(b *testing.B, app Application) {
 		names = append(names, "exact")
 	}
 	for _, name := range names {
-		s.Create("TABLE "+name, ordersColumns)
+		s.Create("TABLE "+name, "(id integer PRIMARY KEY, customer varchar(26), total bigint)")
+		const prefix, number = "'CUSTOMER0000000000000'", "10000 + (a.i * 250 + b.i) % 5000" // as long as the ids of the starter
+		customer := s.pick(prefix+" || ("+number+")", prefix+" || ("+number+")", "CONCAT("+prefix+", "+number+")")
 		s.Exec("INSERT INTO " + name + ` WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 249)
-			SELECT a.i * 250 + b.i, (a.i * 250 + b.i) % 5000, 0 FROM n a, n b WHERE a.i < 200`)
+			SELECT a.i * 250 + b.i, ` + customer + `, 0 FROM n a, n b WHERE a.i < 200`)
 	}
 	s.Install(store.Table{Name: "counted"}, store.Table{Name: "keyed", Key: "customer"})
 	if hasExactKeys {
@@ -255,10 +257,14 @@ func BenchmarkTriggers(b *testing.B, app Application) {
 					took[name] = time.Since(start).Seconds()
 					ratios[name] = append(ratios[name], took[name]/took["plain"])
 				}
+				ratios["exact/keyed"] = append(ratios["exact/keyed"], took["exact"]/took["keyed"])
 			}
 			for _, name := range names[1:] {
 				slices.Sort(ratios[name])
 				b.ReportMetric(ratios[name][len(ratios[name])/2], name+"/plain")
+			}
+			if list := slices.Sorted(slices.Values(ratios["exact/keyed"])); hasExactKeys {
+				b.ReportMetric(list[len(list)/2], "exact/keyed")
 			}
 		})
 	}

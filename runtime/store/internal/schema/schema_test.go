@@ -65,7 +65,8 @@ var additive = regexp.MustCompile(`^(CREATE (TABLE|INDEX|OR REPLACE FUNCTION) |A
 
 func isAdditive(statement string) bool {
 	needsValue := strings.HasPrefix(statement, "ALTER") && strings.Contains(statement, "NOT NULL") && !strings.Contains(statement, "DEFAULT")
-	return additive.MatchString(statement) && !needsValue
+	onlyGrants := strings.HasPrefix(statement, "DO ") && strings.Count(statement, "EXECUTE ") == 1 && strings.Contains(statement, "EXECUTE format('GRANT ")
+	return additive.MatchString(statement) && !needsValue || onlyGrants
 }
 
 func TestScriptIsSplitIntoStatements(t *testing.T) {

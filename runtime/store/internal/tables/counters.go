@@ -9,7 +9,7 @@
 //	orders/customer_id/#    changes that the triggers of this key cannot attribute to one value
 //	orders/customer_id/17   changes to rows whose key is in bucket 17, seen by the triggers of a key without Table.Exact
 //
-// The counters with "#" are in the table key_changes, and the others in row_changes.
+// The counters of a key with Table.Exact are in the table key_changes, and the others in row_changes.
 //
 // Each key has its own triggers, so programs that follow one table in different ways do not replace each other's triggers.
 //

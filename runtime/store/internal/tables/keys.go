@@ -12,10 +12,11 @@ import (
 )
 
 // Each row of the table key_changes is one session's part of a counter, with a list of the last keys that it has counted. An entry of the
-// list is "#", the key's fingerprint in 7 hexadecimal digits, and 8 random ones. A change removes the earlier entry of its key, appends a
-// new one, and keeps the last 16. The triggers and the statement KeyCounterAdd of each driver write this format.
+// list is a tag and 8 random hexadecimal digits. A tag is "#" and the key's fingerprint, which has 7 such digits.
+// A change removes the earlier entry of its key, appends a new one, and keeps the last 16. The triggers and the statement KeyCounterAdd of
+// each driver write this format.
 const (
-	tagBytes   = 8 // "#" and the fingerprint
+	tagBytes   = 8
 	entryBytes = 16
 	listBytes  = 16 * entryBytes
 
@@ -23,8 +24,8 @@ const (
 	keyMark = "/#"
 )
 
-// HasKeyCounters reports whether one of the counters may be in the table key_changes. It may be in row_changes all the same, because the
-// name of a topic can have any form. Drivers read key_changes only then, so a program without keys needs no right on it.
+// HasKeyCounters reports whether one of the counters may be in the table key_changes. Drivers then search both tables, because the name
+// of a topic can look like that of a key's counter.
 func HasKeyCounters(names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, keyMark) })
 }
@@ -83,7 +84,7 @@ func (rows KeyRows) Since(last store.KeyChanges) store.KeyChanges {
 		changes.Sum += row.N
 		if old := before[session]; known && row.N > old.N {
 			if keys, ok := changedKeys(old.Recent, row.Recent); ok {
-				explained, changes.Keys = explained+row.N-old.N, append(changes.Keys, keys...)
+				explained, changes.Fingerprints = explained+row.N-old.N, append(changes.Fingerprints, keys...)
 			}
 		}
 	}
@@ -91,8 +92,9 @@ func (rows KeyRows) Since(last store.KeyChanges) store.KeyChanges {
 	return changes
 }
 
-// changedKeys returns the fingerprints that follow the last common entry of two lists. Those of the earlier list matter if a restore has
-// undone their changes. It returns false if the later list has no new entry, or if a list may have lost one.
+// changedKeys returns the fingerprints that follow the last common entry of two lists. It includes those of the earlier list: if a restore
+// has turned [a b] into [a], and then c was written, the rows of b have changed too. It returns false if the later list has no new entry,
+// or if a list may have lost one.
 func changedKeys(before, after string) (keys []string, ok bool) {
 	old, current := entries(before), entries(after)
 	for i, entry := range slices.Backward(current) {

@@ -35,6 +35,7 @@ type Definition struct {
 	Create   []string
 	Function string // that it executes, without its schema; empty if triggers have bodies of their own
 	Replica  bool   // it fires for replicated changes, and not for the others
+	Replaces string // the name of the trigger that counts the same key in buckets; only PostgreSQL sets it
 	Counters string // the table in which its function counts; empty without a function
 }
 

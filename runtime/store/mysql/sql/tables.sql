@@ -13,9 +13,8 @@ UNION ALL
 SELECT '', TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))
 
 -- name: KeyRows
--- Returns the rows of counters of keys, with the lists of those that the caller does not know (Q20).
-/*rows*/SELECT source, session, n, IF(INSTR(@known, CONCAT(',', session, ':', n, ',')) = 0, recent, NULL)
-FROM lockstep_key_changes FORCE INDEX (PRIMARY) WHERE source = @source/*end*/
+-- Returns the rows of counters of keys, with their lists (Q20).
+SELECT source, session, n, recent FROM lockstep_key_changes FORCE INDEX (PRIMARY) WHERE source IN (/*each*/@source/*end*/)
 
 -- name: KeyCounterAdd
 -- Counts a change of one key, and moves the key to the end of the row's list (Q20).

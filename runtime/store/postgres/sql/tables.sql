@@ -14,10 +14,8 @@ UNION ALL
 SELECT '', (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint
 
 -- name: KeyRows
--- Returns the rows of counters of keys, with the lists of those that the caller does not know (Q20).
-SELECT v.source, c.session, c.n, CASE WHEN strpos(v.known, ',' || c.session || ':' || c.n || ',') = 0 THEN c.recent END
-FROM unnest(@source::text[], @known::text[]) AS v (source, known),
-	LATERAL (SELECT session, n, recent FROM lockstep.lockstep_key_changes WHERE source = v.source OFFSET 0) c
+-- Returns the rows of counters of keys, with their lists (Q20).
+SELECT source, session, n, recent FROM lockstep.lockstep_key_changes WHERE source = ANY (@source::text[])
 
 -- name: KeyCounterAdd
 -- Counts a change of one key, and moves the key to the end of the row's list (Q20).
