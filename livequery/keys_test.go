@@ -298,6 +298,14 @@ func TestQ20_TriggersOf05AreUsedWhileTheyCountMore(t *testing.T) {
 	}
 }
 
+func TestQ14_TriggersOf05InAnotherSchemaMakeNoNewOnesMissing(t *testing.T) {
+	onDatabase(t, "postgres", func(t *testing.T, db *database) {
+		db.installTriggers(tablesOf05[0])
+		db.exec("CREATE SCHEMA archive; ALTER TABLE orders SET SCHEMA archive; CREATE TABLE orders (LIKE archive.orders)")
+		db.start(myOrders).wantTriggerCheck(runtime.Pass, "every table")
+	})
+}
+
 func TestRecheckAsksTheRuleOfAQueryOnce(t *testing.T) {
 	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
 		var asked, askedAboutPart atomic.Int64

@@ -117,7 +117,7 @@ func (a Admin) checkTriggers(ctx context.Context, r *Report) {
 	case len(found.Outdated) > 0:
 		r.add("triggers", Warn, `a change also reads the pages of other keys, because the triggers of %s are outdated: `+
 			`once this build is deployed, set Config.InstallTriggers or run what "admin triggers" prints, `+
-			`for each schema that has such a table`, tableNames(found.Outdated))
+			`for each schema that has such a table, and with ENABLE ALWAYS if the old ones have it`, tableNames(found.Outdated))
 	case len(superseded) > 0:
 		r.add("triggers", Warn, `writes to %s are slower than necessary, because outdated triggers are left: `+
 			`once no process of Lockstep 0.5 or earlier runs, run what "admin triggers --unused" prints`, tableNames(superseded))

@@ -34,16 +34,16 @@ func (c *Check) Context(ctx context.Context) context.Context {
 	return checking{ctx, c}
 }
 
-// Ask calls the function of a policy's rule, unless ctx is that of a Check in which the rule has allowed the same id.
+// Ask calls the function of a policy's rule, unless ctx is that of a Check in which the rule has allowed reading the same id.
 func Ask(ctx context.Context, policy any, subject Subject, decide Func, id string, input any) error {
 	current, ok := ctx.(checking)
-	if !ok {
+	if !ok || subject.Right != Read { // the other rules also depend on the input
 		return decide(ctx, id, input)
 	}
 	c, q := current.check, question{policy, subject, id}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if slices.Contains(c.allowed, q) {
+	if slices.Contains(c.allowed, q) && ctx.Err() == nil { // a policy may have kept the context of an earlier question
 		return nil
 	}
 	err := decide(current.Context, id, input)

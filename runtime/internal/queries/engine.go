@@ -61,7 +61,7 @@ type Engine struct {
 	fresh        map[*result]struct{} // results for the next poll to visit: their read has ended since the last poll began
 	followed     int                  // results with followers
 	watching     int                  // of those, the results with counters
-	setbacks     int64                // polls that have failed or found a lower sum; a read during one of them may have seen a lost commit
+	setbacks     int64                // calls of distrustReads
 	polling      bool                 // a goroutine polls the counters
 	writes       int64                // calls of Written
 	polledWrites int64                // of those, before the last poll

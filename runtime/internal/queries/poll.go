@@ -152,17 +152,22 @@ func (e *Engine) readCounters(p *round) error {
 	return err
 }
 
-// abandonPoll ends a poll that has failed. The database may be restored or replaced before the next one, and so lose commits that no poll
-// has seen. Therefore the results that were read since the last poll are read again.
+// abandonPoll ends a poll that has failed. The database may be restored or replaced before the next one.
 func (e *Engine) abandonPoll(p *round) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.setbacks++
 	for r := range p.visit {
 		if len(r.watches) > 0 { // it has not ended
 			e.fresh[r] = struct{}{}
 		}
 	}
+	e.distrustReads()
+}
+
+// distrustReads repeats the reads that are running or that no poll has checked, because the database may have lost commits that only
+// they have seen. e.mu is held.
+func (e *Engine) distrustReads() {
+	e.setbacks++
 	for r := range e.fresh {
 		r.forgetSums()
 	}
@@ -173,10 +178,10 @@ func (e *Engine) abandonPoll(p *round) {
 func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	if slices.ContainsFunc(p.counters, func(c polledCounter) bool { return c.answer.Sum < c.counter.last.Sum }) {
+		e.distrustReads()
+	}
 	for _, c := range p.counters {
-		if c.answer.Sum < c.counter.last.Sum {
-			e.setbacks++
-		}
 		c.counter.advance(c.answer, func(w *watch) { p.visit[w.result] = struct{}{} })
 	}
 	if e.seenWrites != p.writes {

@@ -122,6 +122,18 @@ func TestQ14_UserWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) 
 	writer.Counts(orders, "", "DELETE FROM orders")
 }
 
+func TestQ17_AccountThatMayNotCountKeysInstallsNoTriggerForThem(t *testing.T) {
+	s, cfg := withPrefix(t)
+	limited := user(t, "SELECT, TRIGGER")
+	s.Exec("GRANT INSERT, UPDATE ON " + limited.DBName + "." + cfg.Prefix + "row_changes TO " + limited.User)
+	exact := store.Table{Name: "orders", Key: "customer", Exact: true}
+	err := open(t, limited.FormatDSN(), cfg).InstallTriggers(t.Context(), []store.Table{exact})
+	if err == nil || !strings.Contains(err.Error(), "key_changes") {
+		t.Errorf("got %v, want an error that names the table", err)
+	}
+	s.Exec("UPDATE orders SET total = 1")
+}
+
 func TestQ16_MergingKeepsTheRowsOfOtherUsersOpenSessions(t *testing.T) {
 	s, cfg := withPrefix(t)
 	counters := cfg.Prefix + "row_changes"

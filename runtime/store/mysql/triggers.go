@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -108,6 +109,9 @@ FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = 
 
 	listTriggers = `SELECT trigger_name, event_object_table FROM information_schema.triggers WHERE event_object_schema = DATABASE() ORDER BY 2, 1`
 	findTrigger  = `SELECT 1 FROM information_schema.triggers WHERE event_object_schema = DATABASE() AND event_object_table = ? AND trigger_name = ?`
+
+	// mayCountKeys changes nothing, and fails if the account lacks a right that a trigger for exact keys needs.
+	mayCountKeys = `INSERT INTO lockstep_key_changes (source, session, n) SELECT '', 0, 0 FROM DUAL WHERE FALSE ON DUPLICATE KEY UPDATE n = n`
 
 	// Writers wait behind DDL that waits for a table. One second is the shortest limit.
 	limitLockWait   = `SET @lockstep_lock_wait_timeout = @@SESSION.lock_wait_timeout, SESSION lock_wait_timeout = 1`
@@ -257,6 +261,12 @@ func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) 
 
 func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
 	err := c.store.with(ctx, func(q *session) (err error) {
+		countsKeys := func(text string) bool { return strings.Contains(text, c.store.cfg.Prefix+"key_changes") }
+		if slices.ContainsFunc(t.Statements, countsKeys) { // the server would create the trigger, and then fail each write
+			if _, err := q.execText(prefixed(mayCountKeys, c.store.cfg.Prefix), nil); err != nil {
+				return err
+			}
+		}
 		if _, err := q.execText(limitLockWait, nil); err != nil {
 			return err
 		}

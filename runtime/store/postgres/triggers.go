@@ -184,11 +184,12 @@ FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
 	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND (%s) AND %s)`
 
-	// replacesAll is true if the trigger $2 for exact keys counts all that the trigger $3 with buckets counts. That one may be enabled
-	// always, or have copies in the schemas of tenants. A subscription may also deliver its counters in $4, and not those in $5.
+	// replacesAll is true if the trigger $2 for exact keys sees every change that the table's trigger $3 with buckets sees. That one may be
+	// enabled always, or have copies in the schemas of tenants. A subscription may also deliver its counters in $4, and not those in $5.
 	replacesAll = `SELECT NOT EXISTS (
 	SELECT FROM pg_catalog.pg_trigger earlier JOIN pg_catalog.pg_class c ON c.oid = earlier.tgrelid
 	WHERE earlier.tgname = $3::text AND earlier.tgenabled IN ('O', 'A')
+		AND EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = to_regclass($1::text) AND tgname = $3::text)
 		AND (c.relname = (SELECT relname FROM pg_catalog.pg_class WHERE oid = to_regclass($1::text))
 			OR to_regclass($1::text) IN (SELECT pg_partition_ancestors(c.oid)))
 		AND NOT EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = c.oid AND tgname = $2::text AND tgenabled IN (earlier.tgenabled, 'A')))
