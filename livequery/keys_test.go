@@ -92,7 +92,7 @@ func TestQ20_TriggersOf05WorkUntilAMigrationReplacesThem(t *testing.T) {
 		}
 		wantReadsForAnOrder(2)
 		a.wantLog("a table has outdated triggers")
-		a.wantTriggerCheck(runtime.Warn, `the triggers of orders are outdated: once this build is deployed, set Config.InstallTriggers or run what "admin triggers" prints`)
+		a.wantTriggerCheck(runtime.Warn, `the triggers of orders are outdated: deploy this build. Unless it has Config.InstallTriggers, then run what "admin triggers" prints`)
 		missing, err := a.rt.Admin().MissingTriggers(t.Context())
 		must(t, err)
 		dropped, err := a.rt.Admin().DropUnusedTriggers(t.Context())
@@ -102,7 +102,7 @@ func TestQ20_TriggersOf05WorkUntilAMigrationReplacesThem(t *testing.T) {
 		}
 
 		db.migrate(a.store.Triggers(t.Context(), []store.Table{ordersByCustomer}))
-		a.wantTriggerCheck(runtime.Warn, `"admin triggers --unused"`)
+		a.wantTriggerCheck(runtime.Warn, `"admin triggers --drop --unused"`)
 		_, err = a.rt.Admin().DropUnusedTriggers(t.Context())
 		must(t, err)
 		wantReadsForAnOrder(1) // before the program has checked the triggers again

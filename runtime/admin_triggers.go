@@ -115,12 +115,12 @@ func (a Admin) checkTriggers(ctx context.Context, r *Report) {
 	case len(missing) > 0:
 		r.add("triggers", Warn, "pages show changes late, because these tables have no triggers: %s", joinSorted(missing))
 	case len(found.Outdated) > 0:
-		r.add("triggers", Warn, `a change also reads the pages of other keys, because the triggers of %s are outdated: `+
-			`once this build is deployed, set Config.InstallTriggers or run what "admin triggers" prints, `+
-			`for each schema that has such a table, and with ENABLE ALWAYS if the old ones have it`, tableNames(found.Outdated))
+		r.add("triggers", Warn, `a change also reads the pages of other keys, because the triggers of %s are outdated: deploy this build. `+
+			`Unless it has Config.InstallTriggers, then run what "admin triggers" prints. If this warning stays, see "Exact keys" in the manual's page on upgrading`,
+			tableNames(found.Outdated))
 	case len(superseded) > 0:
 		r.add("triggers", Warn, `writes to %s are slower than necessary, because outdated triggers are left: `+
-			`once no process of Lockstep 0.5 or earlier runs, run what "admin triggers --unused" prints`, tableNames(superseded))
+			`once no process of Lockstep 0.5 runs, and you expect no rollback, run "admin triggers --drop --unused"`, tableNames(superseded))
 	default:
 		r.add("triggers", Pass, "every table of a live query has its triggers")
 	}

@@ -115,8 +115,8 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	e.triggers.absent = slices.ContainsFunc(missing, func(t store.Trigger) bool { return t.Problem != "" })
 	e.mu.Unlock()
 	if len(found.Outdated) > 0 && !wasOutdated {
-		e.cfg.Logger.Info("a table has outdated triggers, so a change also reads the pages of other keys: set Config.InstallTriggers, or run what \"admin triggers\" prints",
-			"table", found.Outdated[0].Name, "tables", len(found.Outdated))
+		e.cfg.Logger.Info("a table has outdated triggers, so a change also reads the pages of other keys: \"admin doctor\" says how to replace them",
+			"table", found.Outdated[0].Name)
 	}
 	for _, trigger := range missing {
 		switch {
