@@ -22,8 +22,9 @@ const (
 	firstRetry = time.Second
 	lastRetry  = time.Minute
 
-	// Each open result lengthens the time over which the reads by Every are spread by spreadPerResult, up to a quarter of Every.
-	spreadPerResult = 25 * time.Millisecond
+	// The reads by Every are spread over one second for each resultsPerSecond open results, up to a quarter of Every. So a program with
+	// fewer results, such as a test, keeps the exact interval.
+	resultsPerSecond = 40
 
 	// Up to maxUnused results without followers are kept for keepUnused. A page that has just loaded, reconnects or polls then subscribes
 	// without a read.
@@ -235,7 +236,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 // of results. After a deploy or a change of a shared table, they are all read together, and would otherwise stay together. engine.mu is held.
 func (r *result) interval() time.Duration {
 	every := r.query.LiveQuery.Every
-	return every - rand.N(min(every/4, time.Duration(len(r.engine.results)-1)*spreadPerResult)+1)
+	return every - rand.N(min(every/4, time.Duration(len(r.engine.results)/resultsPerSecond)*time.Second)+1)
 }
 
 // publish gives the followers a new snapshot if the rows or the rights have changed. engine.mu is held.
