@@ -62,6 +62,9 @@ func TestU8_Migration4WaitsForNoOpenTransaction(t *testing.T) {
 	t.Parallel()
 	onEachDatabase(t, func(t *testing.T, db *database) {
 		release05.load(t, db)
+		if db.dialect == "sqlite" { // as each release leaves its file; a dump does not have this setting
+			db.exec(t, "PRAGMA journal_mode = WAL")
+		}
 		tx, err := db.sql.Begin()
 		check(t, err)
 		defer func() { _ = tx.Rollback() }()
