@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/actors"
+
 	"example.com/myapp/internal/ui"
 )
 
@@ -163,10 +165,11 @@ func scanColumns[T any](rows *sql.Rows, columns []column) (T, error) {
 	targets := make([]any, len(columns))
 	texts := make([]sql.NullString, len(columns))
 	for i, c := range columns {
-		if c.isText {
+		targets[i] = c.in(&row).Addr().Interface()
+		if file, isFile := targets[i].(*actors.File); isFile {
+			targets[i] = fileScanner{file}
+		} else if c.isText {
 			targets[i] = &texts[i]
-		} else {
-			targets[i] = c.in(&row).Addr().Interface()
 		}
 	}
 	err := rows.Scan(targets...)

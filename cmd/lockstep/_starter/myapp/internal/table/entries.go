@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 
@@ -14,6 +15,7 @@ import (
 // Clean is the fill function of a form that adds a row. With it, Validate sees the texts as Insert stores them.
 func (l *layout[T]) Clean(_ *http.Request, row *T) error {
 	clean(row, l.columns)
+	l.cleanLines(new(T), row)
 	return nil
 }
 
@@ -25,16 +27,28 @@ func (l *layout[T]) Apply(edit actors.Edit[T], row *T) error {
 		return err
 	}
 	clean(row, l.changed(&stored, row))
+	l.cleanLines(&stored, row)
 
 	var problems actors.Problems
 	old := problemsOf(stored)
 	for _, p := range problemsOf(*row) {
-		c, isColumn := l.column(p.Field)
+		c, isColumn := l.holderOf(p.Field)
 		if !isColumn || c.differs(&stored, row) || !slices.Contains(old, p) {
 			problems.Add(p.Field, p.Code, p.Message)
 		}
 	}
 	return problems.Err()
+}
+
+// holderOf returns the column with the name of a form's field, or the slice for a name like lines.0.price.
+func (l *layout[T]) holderOf(field string) (column, bool) {
+	name, _, _ := strings.Cut(field, ".")
+	for _, lines := range l.lines {
+		if lines.name == name {
+			return lines.column, true
+		}
+	}
+	return l.column(field)
 }
 
 func problemsOf[T any](row T) []actors.Problem {

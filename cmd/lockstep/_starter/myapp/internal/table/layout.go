@@ -31,11 +31,14 @@ import (
 //	search  the list's search looks here
 //	sort    the list can be sorted by the field's name in JSON; the tag order can give other SQL for that
 //	export  the CSV has the column, under the tag label or else the name in JSON
+//
+// The column of an actors.File is "text REFERENCES stored_files", and has an index.
 type Def struct {
 	Name, Alias string
 	Joins       string     // LEFT JOINs for the expressions
 	Enums       Enums      // are sorted in the order of their values
 	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
+	Lines       Lines      // are read and stored with their row
 }
 
 // Enums has the possible values of fields, by their names in JSON.
@@ -54,6 +57,7 @@ type layout[T any] struct {
 	def       Def
 	columns   []column
 	id, title column
+	lines     []linesField
 	selected  string            // the SQL of all columns, in their order
 	sorts     map[string]string // SQL, by the name in JSON
 }
@@ -72,11 +76,17 @@ func newLayout[T any](def Def) *layout[T] {
 		}
 	}
 	l.selected = strings.Join(selected, ", ")
+	if len(l.fileColumns()) > 0 {
+		hasFileColumns = true
+	}
 	return l
 }
 
 func (l *layout[T]) readStruct() (err error) {
 	if l.columns, err = columnsOf[T](); err != nil {
+		return err
+	}
+	if l.lines, err = linesFieldsOf[T](l.def); err != nil {
 		return err
 	}
 	lookups := []string{l.def.Joins}
@@ -116,6 +126,10 @@ func (l *layout[T]) column(name string) (column, bool) {
 		}
 	}
 	return column{}, false
+}
+
+func (l *layout[T]) idOf(row T) string {
+	return l.id.in(&row).String()
 }
 
 func (l *layout[T]) columnsWith(word string) []column {

@@ -26,6 +26,11 @@ func (q *Query) Where(condition string, values ...any) {
 	q.conditions = append(slices.Clip(q.conditions), "("+q.bind(condition, values)+")")
 }
 
+// Refers keeps the rows in which a column has an id. A visitor can send any text as that id.
+func (q *Query) Refers(column, id string) {
+	q.Where(column + " IN " + q.bindList(storableIDs([]string{id})))
+}
+
 // bind adds values to the parameters, and returns SQL in which each ? has become the number of one.
 func (q *Query) bind(text string, values []any) string {
 	q.args = slices.Clip(q.args)

@@ -69,7 +69,11 @@ func (r Rows[T]) List(state ListState) Query {
 
 // Read returns a row without an ID if there is none, so that an open dialog can say so.
 func (r Rows[T]) Read(ctx context.Context, db Querier, id string) (T, error) {
-	return ReadOne(ctx, db, r.among([]string{id}), r.Scan)
+	row, err := ReadOne(ctx, db, r.among([]string{id}), r.Scan)
+	if err == nil && r.idOf(row) != "" {
+		err = r.readLines(ctx, db, &row)
+	}
+	return row, err
 }
 
 // Lock reads a row, and makes other writers of it wait until the transaction ends. If there is no such row, the error gives the form the
@@ -90,9 +94,23 @@ func (r Rows[T]) Insert(ctx context.Context, tx *sql.Tx, row T) (string, error) 
 	if r.lacksTeam {
 		return "", fmt.Errorf("insert into %s: the team is empty; a route of a team needs enterTeam", r.def.Name)
 	}
-	written := r.written()
-	clean(&row, written)
-	if err := r.checkReferences(ctx, tx, &row, written); err != nil {
+	id, err := r.insert(ctx, tx, row)
+	if err != nil {
+		return "", err
+	}
+	return id, r.saveLines(ctx, tx, id, &row)
+}
+
+// cell is a value for the database, with the SQL of its column.
+type cell struct {
+	column string
+	value  any
+}
+
+// insert stores the columns of a row, and more cells.
+func (r Rows[T]) insert(ctx context.Context, tx *sql.Tx, row T, more ...cell) (string, error) {
+	cells, err := r.cellsOf(ctx, tx, &row, r.written())
+	if err != nil {
 		return "", err
 	}
 	id := rand.Text()
@@ -100,8 +118,8 @@ func (r Rows[T]) Insert(ctx context.Context, tx *sql.Tx, row T) (string, error) 
 	if r.scopeColumn != "" {
 		names, values = append(names, r.scopeColumn), append(values, r.scope)
 	}
-	for _, c := range written {
-		names, values = append(names, quote(c.db)), append(values, c.argument(&row))
+	for _, c := range append(cells, more...) {
+		names, values = append(names, c.column), append(values, c.value)
 	}
 	var q Query
 	statement := "INSERT INTO " + quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES " + q.bindList(values)
@@ -114,29 +132,60 @@ func (r Rows[T]) Insert(ctx context.Context, tx *sql.Tx, row T) (string, error) 
 // Update stores a row that Lock has returned. It writes and checks only the columns that have changed, so the others stay exactly as
 // another program may have written them.
 func (r Rows[T]) Update(ctx context.Context, tx *sql.Tx, row T) error {
-	id := r.id.in(&row).String()
-	stored, err := r.Read(ctx, tx, id)
+	id := r.idOf(row)
+	stored, err := ReadOne(ctx, tx, r.among([]string{id}), r.Scan)
 	if err != nil {
 		return err
 	}
-	if r.id.in(&stored).IsZero() {
+	if r.idOf(stored) == "" {
 		return errDeleted()
 	}
-	changed := r.changed(&stored, &row)
-	if len(changed) == 0 {
+	if err := r.update(ctx, tx, stored, row); err != nil {
+		return err
+	}
+	return r.saveLines(ctx, tx, id, &row)
+}
+
+// update stores the columns in which a row differs from the stored one, and more cells.
+func (r Rows[T]) update(ctx context.Context, tx *sql.Tx, stored, row T, more ...cell) error {
+	ids, changed := []string{r.idOf(stored)}, r.changed(&stored, &row)
+	if len(changed)+len(more) == 0 {
 		return nil
 	}
-	clean(&row, changed)
-	if err := r.checkReferences(ctx, tx, &row, changed); err != nil {
+	cells, err := r.cellsOf(ctx, tx, &row, changed)
+	if err != nil {
+		return err
+	}
+	if err := r.noteFiles(ctx, tx, ids, changed); err != nil {
 		return err
 	}
 	var assignments []string
 	var values []any
-	for _, c := range changed {
-		assignments, values = append(assignments, quote(c.db)+" = ?"), append(values, c.argument(&row))
+	for _, c := range append(cells, more...) {
+		assignments, values = append(assignments, c.column+" = ?"), append(values, c.value)
 	}
-	_, err = r.Set(ctx, tx, []string{id}, strings.Join(assignments, ", "), values...)
+	_, err = r.Set(ctx, tx, ids, strings.Join(assignments, ", "), values...)
 	return err
+}
+
+// cellsOf cleans some columns of a row, checks their references, keeps their files, and returns their values.
+func (r Rows[T]) cellsOf(ctx context.Context, tx *sql.Tx, row *T, columns []column) ([]cell, error) {
+	clean(row, columns)
+	if err := r.checkReferences(ctx, tx, row, columns); err != nil {
+		return nil, err
+	}
+	var cells []cell
+	for _, c := range columns {
+		value := c.argument(row)
+		if c.isFile() {
+			var err error
+			if value, err = r.keepFile(ctx, tx, c, c.file(row)); err != nil {
+				return nil, err
+			}
+		}
+		cells = append(cells, cell{quote(c.db), value})
+	}
+	return cells, nil
 }
 
 // Set changes the rows that have one of the ids, and returns their number. Each ? stands for the next of the values, which it neither
@@ -156,6 +205,9 @@ func (r Rows[T]) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments 
 // Delete deletes the rows that have one of the ids, and returns their number. If one is in use, it deletes none, and the error tells
 // the user which row that is, and what uses it.
 func (r Rows[T]) Delete(ctx context.Context, tx *sql.Tx, ids []string) (int64, error) {
+	if err := r.noteFiles(ctx, tx, ids, r.columns); err != nil {
+		return 0, err
+	}
 	// After an error, PostgreSQL answers no query until the transaction returns to a savepoint.
 	if _, err := tx.ExecContext(ctx, `SAVEPOINT before_delete`); err != nil {
 		return 0, err

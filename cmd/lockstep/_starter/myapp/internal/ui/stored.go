@@ -20,6 +20,14 @@ func RowFields(id string) templ.Component {
 	})
 }
 
+// ofRow is RowFields without an element around its children.
+func ofRow(id string) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		children := templ.GetChildren(ctx)
+		return children.Render(context.WithValue(templ.ClearChildren(ctx), storedKey{}, id != ""), w)
+	})
+}
+
 // attributesFor merges the attributes of a field. If a stored row lacks the value, the field is only announced as required.
 func attributesFor(ctx context.Context, value any, all []templ.Attributes) templ.Attributes {
 	attributes := merged(all)
