@@ -16,7 +16,9 @@ type request struct {
 	name     name
 	singular name     // "" unless the flag is given
 	fields   []string // as typed
+	under    []name   // of references
 	isActor  bool
+	hasPage  bool
 }
 
 // access says who may use a feature. At most one field is true.
@@ -49,6 +51,12 @@ func parseArguments(args []string) (request, error) {
 	flags.BoolVar(&r.IsShared, "shared", false, "")
 	flags.BoolVar(&r.IsAdmin, "admin", false, "")
 	flags.BoolVar(&r.IsTeam, "team", false, "")
+	flags.BoolVar(&r.hasPage, "page", false, "")
+	flags.Func("under", "", func(typed string) error {
+		reference, err := parseName(typed)
+		r.under = append(r.under, reference)
+		return err
+	})
 	isTeams := flags.Bool("teams", false, "")
 	flags.Func("singular", "", func(typed string) (err error) {
 		r.singular, err = parseName(typed)
@@ -76,7 +84,7 @@ func parseArguments(args []string) (request, error) {
 		return r, errors.New("use --team without --shared and --admin: the members of a team share its data, and no one else sees it")
 	case r.IsShared && r.IsAdmin:
 		return r, errors.New("use either --shared or --admin: admins share their data anyway")
-	case r.isActor && (len(words) > 1 || r.singular != ""):
+	case r.isActor && (len(words) > 1 || r.singular != "" || r.hasPage || r.under != nil):
 		return r, fmt.Errorf("--actor takes only a name: run \"%s --actor %s\", and add fields to the struct that it writes", command, words[0])
 	case !r.isActor && len(words) == 1:
 		return r, fmt.Errorf("name at least one field, as in \"%s %s name:string\"", command, words[0])

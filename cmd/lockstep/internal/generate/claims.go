@@ -69,6 +69,9 @@ func registrations(source *ast.File) []claim {
 		what := registrars[function]
 		if method, isMethod := call.Fun.(*ast.SelectorExpr); what == "" && isMethod && len(call.Args) > 1 { // a route has a handler
 			what = registrars[method.Sel.Name]
+			if strings.HasSuffix(method.Sel.Name, "ListRoutes") { // serves a list that is also on other pages
+				what = registrars["Get"]
+			}
 		}
 		if text := firstText(call.Args); what != "" && text != "" {
 			claims = append(claims, claim(what+" "+strconv.Quote(text)))

@@ -21,8 +21,10 @@ var (
 type field struct {
 	Name                 name
 	IsOptional, IsUnique bool
-	Values               []string // of an enum
-	Target               target   // of a reference
+	Values               []string    // of an enum
+	Target               target      // of a reference
+	Page                 *parentPage // of a reference that --under names
+	upload               *upload     // of a file
 	kind                 kind
 	of                   *resource
 }
@@ -77,10 +79,10 @@ func (f *field) parseTarget(typed string) (err error) {
 func (f *field) IsReference() bool { return f.Target.Table != "" }
 
 // IsFilter reports whether the list has tabs for the field.
-func (f *field) IsFilter() bool { return f.kind.filter != "" }
+func (f *field) IsFilter() bool { return f.kind.filter != "" && f.of.parent == nil }
 
 // IsSorted reports whether the list can be sorted by the field.
-func (f *field) IsSorted() bool { return f.kind.order != nil }
+func (f *field) IsSorted() bool { return f.kind.order != nil && f.of.parent == nil }
 
 // isSearched reports whether the search looks at the field, even if it is not the title.
 func (f *field) isSearched() bool { return strings.Contains(f.kind.fieldtags, "search") }
@@ -95,3 +97,6 @@ func (f *field) Column() name {
 
 // Qualified returns the column with the alias of its table.
 func (f *field) Qualified() string { return f.of.Alias() + "." + string(f.Column()) }
+
+// Resource returns what the field belongs to.
+func (f *field) Resource() *resource { return f.of }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -30,8 +31,17 @@ func (f *field) expand(piece string) string {
 			return f.expand("$values" + textIf(f.of.IsTeam, ".In(team)") + textIf(f.IsMember(), ".WithStored(row.$Field, row.$Name)"))
 		case "head": // "Category", "category"
 			return f.Head()
+		case "label": // "Category"
+			return strconv.Quote(f.Name.Label())
 		case "input": // "Category", "category_id"
+			if f.of.parent != nil {
+				return fmt.Sprintf("%q, line.Name(%q)", f.Name.Label(), f.Column())
+			}
 			return fmt.Sprintf("%q, %q", f.Name.Label(), f.Column())
+		case "listedFile":
+			return f.fileAddress("f.Team")
+		case "editedFile":
+			return f.fileAddress("team")
 		case "required":
 			return textIf(!f.IsOptional, ", ui.Required")
 		case "checked": // what a select or a checkbox sends
@@ -74,13 +84,17 @@ func (f *field) code() code {
 	return code{optional.check, cmp.Or(optional.cell, required.cell), cmp.Or(optional.input, required.input)}
 }
 
-// Declaration returns the field of the struct. A reference has a second one, for the label of its row.
+// Declaration returns the field of the struct. A reference has a second one for the label of its row, and an optional file for its checkbox.
 func (f *field) Declaration() string {
 	label := fmt.Sprintf(" label:%q", f.Name.Label())
-	shown := fmt.Sprintf("fieldtag:%q", f.fieldtags()) + textIf(f.Name.hasInitialism(), label)
+	shown := textIf(f.fieldtags() != "", fmt.Sprintf("fieldtag:%q", f.fieldtags())) + textIf(f.Name.hasInitialism(), label)
 	if !f.IsReference() {
 		goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
-		return declare(f.Name, goType, string(f.Name), shown+" "+f.kind.tags)
+		declaration := declare(f.Name, goType, string(f.Name), shown+" "+f.kind.tags+f.upload.tags())
+		if f.Remover() != "" {
+			declaration += "\n" + declare(f.Remover(), "bool", "-", "")
+		}
+		return declaration
 	}
 	t := f.Target
 	return declare(f.Column(), f.kind.goType, string(f.Column()), textIf(f.IsOptional, `fieldtag:"null"`)+label) + "\n" +
@@ -88,13 +102,17 @@ func (f *field) Declaration() string {
 }
 
 func declare(field name, goType, db, tags string) string {
-	return fmt.Sprintf("%s %s `json:%q db:%q %s`", field.Exported(), goType, field, db, strings.TrimSpace(tags))
+	tags = strings.TrimSpace(fmt.Sprintf("json:%q db:%q %s", field, db, strings.TrimSpace(tags)))
+	return fmt.Sprintf("%s %s `%s`", field.Exported(), goType, tags)
 }
 
 func (f *field) fieldtags() string {
 	isTitle := f == f.of.Title()
 	words := []string{textIf(isTitle, "title"), f.kind.fieldtags, textIf(isTitle && !f.isSearched(), "search"), textIf(f.IsSorted(), "sort"), "export"}
-	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), ",")
+	return strings.Join(slices.DeleteFunc(strings.Split(strings.Join(words, ","), ","), func(word string) bool {
+		isForList := word == "search" || word == "export"
+		return word == "" || isForList && (f.of.parent != nil || f.IsFile())
+	}), ",")
 }
 
 // Check returns the arguments of Problems.Check that follow the field's name, or "".
@@ -106,11 +124,22 @@ func (f *field) Head() string {
 }
 
 // Cell returns the field's column in the list, or "".
-func (f *field) Cell() string { return f.expand(f.code().cell) }
+func (f *field) Cell() string {
+	if f.Page != nil {
+		link := f.of.inTeam("f.Team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "row.$Field")
+		return f.expand("if f.$Field == \"\" {\n@c.Link($head, table.Reference(row.$Field, row.$Name), " + link + ")\n}")
+	}
+	return f.expand(cmp.Or(f.code().cell, textIf(f.of.parent != nil, "@c.Text($head, row.$Name)")))
+}
 
 // Input returns the field's control in the dialog.
 func (f *field) Input() string {
-	return f.expand(f.code().input) + textIf(f == f.of.Fields[0], ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
+	isFirst := f.of.parent == nil && f == f.of.Inputs()[0]
+	input := f.expand(f.code().input) + textIf(isFirst, ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
+	if f.Remover() != "" {
+		input += fmt.Sprintf(" {\n@ui.CheckField(\"Remove this file\", %q, false)\n}", f.Remover())
+	}
+	return input
 }
 
 // Variable returns the name of the values of an enum or a bool, or of the choices of a reference.

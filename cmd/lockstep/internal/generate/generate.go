@@ -29,13 +29,17 @@ example:
 
 types, each optional with ? at its end:
   string  text  email  url  int  float  money  bool  date  datetime  enum:A,B,…  references  references:TABLE
+  file  file:image  file:pdf,20MB
 
 :unique after a type refuses a value that another row of the same owner or team has, as in sku:string:unique.
+A field with a dot, such as lines.price:money, belongs to rows that are edited in the form of their parent.
 
 flags:
   --team            each team has its own data; the first such command adds teams, members and invitations
   --shared          all signed-in users share the data; by default each user has their own
   --admin           only admins have access, and share the data
+  --page            each row has a page of its own
+  --under FIELD     the list is also on the page of the row to which this reference leads
   --singular NAME   the name of one row, if it does not follow from the plural`
 
 // addition is a feature that is ready to be written.

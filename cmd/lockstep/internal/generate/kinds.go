@@ -179,6 +179,16 @@ var kinds = []kind{
 			input: `@ui.ReferenceField($input, row.$Field, $choices$required`,
 		},
 	},
+	{
+		name: "file", otherwise: "attachment upload image photo pdf blob", parse: (*field).parseUpload, goType: "actors.File", sqlType: "text",
+		empty: nullText, sqlRest: "REFERENCES stored_files",
+		required: code{
+			check: `in.$Field.Key != "", "missing", "Choose a file."`,
+			cell:  `@c.File($label, row.$Field, $listedFile)`,
+			input: `@ui.FileField($input, row.$Field, $editedFile, ${one}Rows.FileLimit("$column")$required`,
+		},
+		fixture: sample{SQL: "NULL"},
+	},
 }
 
 func findKind(of name, typed string) (kind, error) {

@@ -7,29 +7,44 @@ import (
 	"strings"
 )
 
-// migration returns the SQL that creates the resource's table on SQLite and on PostgreSQL.
+// migration returns the SQL that creates the resource's tables on SQLite and on PostgreSQL.
 func (r *resource) migration() []byte {
 	var b bytes.Buffer
 	b.WriteString("-- +goose Up\n")
+	r.writeTable(&b)
+	r.writeIndexes(&b)
+	for _, lines := range r.Lines {
+		b.WriteString("\n")
+		lines.writeTable(&b)
+		lines.writeIndexesOfLines(&b)
+	}
+	return b.Bytes()
+}
+
+func (r *resource) writeTable(b *bytes.Buffer) {
 	if slices.ContainsFunc(r.Fields, func(f *field) bool { return strings.HasPrefix(f.kind.sqlRest, "CHECK") }) {
 		b.WriteString("-- Without CHECK, SQLite would store a value of another type, which the list could not read.\n")
 	}
-	fmt.Fprintf(&b, "CREATE TABLE %s (\n", r.Many)
-	r.writeColumns(&b)
+	fmt.Fprintf(b, "CREATE TABLE %s (\n", r.Many)
+	r.writeColumns(b)
 	if r.IsTeam {
-		r.writeTeamKeys(&b)
+		r.writeTeamKeys(b)
 	}
 	b.WriteString(");\n")
 	for _, f := range r.fieldsWhere(func(f *field) bool { return f.IsUnique }) {
 		onlyFilled := textIf(f.IsOptional && f.kind.empty == emptyText, " WHERE $column <> ''")
 		b.WriteString(f.expand(fmt.Sprintf("CREATE UNIQUE INDEX %s_unique_$column ON %[1]s (%s%s)%s;\n", r.Many, r.scopeKey(), f.kind.unique, onlyFilled)))
 	}
-	r.writeIndexes(&b)
-	return b.Bytes()
+	for _, f := range r.Files() {
+		b.WriteString(f.expand(fmt.Sprintf("CREATE INDEX %s_by_$column ON %[1]s ($column); -- finds out whether a row still has a file\n", r.Many)))
+	}
 }
 
 func (r *resource) writeColumns(b *bytes.Buffer) {
 	width := len("created")
+	if r.parent != nil {
+		width = max(len("position"), len(r.ParentColumn()))
+	}
 	for _, f := range r.Fields {
 		width = max(width, len(f.Column()))
 	}
@@ -40,6 +55,10 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 		write(name(s.Column), "text NOT NULL REFERENCES "+s.table+" ON DELETE CASCADE,")
 	}
 	write("created", "bigint NOT NULL, -- Unix microseconds")
+	if r.parent != nil {
+		write(r.ParentColumn(), "text NOT NULL"+textIf(!r.IsTeam, " REFERENCES "+string(r.parent.Many)+" ON DELETE CASCADE")+",")
+		write("position", "bigint NOT NULL,")
+	}
 	for i, f := range r.Fields {
 		rest := f.definition()
 		if i < len(r.Fields)-1 || r.IsTeam {
@@ -55,6 +74,9 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 func (r *resource) writeTeamKeys(b *bytes.Buffer) {
 	b.WriteString("\n\t-- A foreign key includes the team, so that the database refuses a reference to another team's row.\n")
 	keys := []string{"UNIQUE (team_id, id)"}
+	if r.parent != nil {
+		keys = append(keys, fmt.Sprintf("FOREIGN KEY (team_id, %s) REFERENCES %s (team_id, id) ON DELETE CASCADE", r.ParentColumn(), r.parent.Many))
+	}
 	for _, f := range r.fieldsWhere((*field).StaysInTeam) {
 		keys = append(keys, f.expand("FOREIGN KEY (team_id, $column) REFERENCES $target (team_id, id)"))
 	}
@@ -65,6 +87,7 @@ func (r *resource) writeTeamKeys(b *bytes.Buffer) {
 func (f *field) definition() string {
 	definition := f.kind.sqlType
 	switch {
+	case f.IsFile(): // an import brings no files
 	case !f.IsOptional:
 		definition += " NOT NULL"
 	case f.kind.empty == emptyText:
@@ -93,9 +116,8 @@ func (r *resource) writeIndexes(b *bytes.Buffer) {
 	for _, f := range r.Sorted() {
 		key := f.expand(f.kind.order.key)
 		switch {
-		case f.IsReference(): // for deletes in the other table
-			key = string(f.Column()) + textIf(f.StaysInTeam(), ", team_id")
-			both = append(both, fmt.Sprintf("CREATE INDEX %s_by_%s ON %[1]s (%[3]s);\n", r.Many, f.Name, key))
+		case f.IsReference():
+			both = append(both, f.referenceIndex())
 			continue
 		case f.kind.order.isPostgresOnly:
 			postgres = append(postgres, index("by_"+f.Name, key))
@@ -115,5 +137,24 @@ func (r *resource) writeIndexes(b *bytes.Buffer) {
 	}
 	for _, statement := range postgres {
 		b.WriteString("-- postgres: " + statement)
+	}
+}
+
+// referenceIndex returns the index for deletes in the other table, which also serves the list on the page of its rows.
+func (f *field) referenceIndex() string {
+	key := string(f.Column()) + textIf(f.StaysInTeam(), ", team_id")
+	if f.Page != nil {
+		key = string(f.Column()) + ", " + f.of.scopeKey() + "created, id"
+	}
+	return fmt.Sprintf("CREATE INDEX %s_by_%s ON %[1]s (%[3]s);\n", f.of.Many, f.Name, key)
+}
+
+func (r *resource) writeIndexesOfLines(b *bytes.Buffer) {
+	fmt.Fprintf(b, "CREATE INDEX %s_in_order ON %[1]s (%s, %sposition);\n", r.Many, r.ParentColumn(), textIf(r.IsTeam, "team_id, "))
+	if r.IsOwned() { // for the deletion of a user
+		fmt.Fprintf(b, "CREATE INDEX %s_of_owner ON %[1]s (owner);\n", r.Many)
+	}
+	for _, f := range r.References() {
+		b.WriteString(f.referenceIndex())
 	}
 }

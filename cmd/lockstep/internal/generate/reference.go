@@ -46,7 +46,7 @@ func (f *field) resolve(tables schema) error {
 			`add a migration with "CREATE UNIQUE INDEX %[1]s_in_team ON %[1]s (team_id, id);"`, t.Table)
 	case t.IsOwned() && !f.of.IsOwned():
 		return fmt.Errorf("each row of %s is private to its owner, and shared %s would show it to others: "+
-			"leave out --shared and --admin, or generate %[1]s with one of them", t.Table, f.of.Many)
+			"leave out --shared and --admin, or generate %[1]s with one of them", t.Table, f.of.Root().Many)
 	}
 	t.Alias = f.of.freeAlias(string(f.Name[:1]))
 	return nil
@@ -54,7 +54,7 @@ func (f *field) resolve(tables schema) error {
 
 // checkTeam refuses a reference that would show a team's rows to others, or a user's rows to a team.
 func (f *field) checkTeam(tables schema) error {
-	t, r := f.Target, f.of
+	t, r := f.Target, f.of.Root()
 	switch {
 	case tables.hasTeams() && slices.Contains(membershipTables, string(t.Table)):
 		return fmt.Errorf("no field can refer to %s: with --team, each row belongs to a team without a field, "+
@@ -70,7 +70,7 @@ func (f *field) checkTeam(tables schema) error {
 
 // StaysInTeam reports whether the field refers from a row of a team to another row of that team.
 func (f *field) StaysInTeam() bool {
-	return f.of.IsTeam && (f.Target.Table == f.of.Many || f.of.tables.isPerTeam(string(f.Target.Table)))
+	return f.of.IsTeam && (f.Target.Table == f.of.Root().Many || f.of.tables.isPerTeam(string(f.Target.Table)))
 }
 
 // JoinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
@@ -107,7 +107,7 @@ func (f *field) Offer() offer {
 	case f.Target.IsOwned():
 		return offer{"ChoicesOf", "each user their own " + rows, "their own " + rows}
 	}
-	return offer{textIf(f.of.IsTeam, "Shared") + "ChoicesOf", "all " + rows + " to everyone who may use " + f.of.Many.Words(), "all " + rows}
+	return offer{textIf(f.of.IsTeam, "Shared") + "ChoicesOf", "all " + rows + " to everyone who may use " + f.of.Root().Many.Words(), "all " + rows}
 }
 
 // IsOwned reports whether the rows are private to users.

@@ -34,6 +34,9 @@ func renderCode(prefix, stem string, data any) ([]file, error) {
 		if err := f.dropUnusedImports(); err != nil {
 			return nil, err
 		}
+		if err := f.indent(); err != nil {
+			return nil, err
+		}
 		code, err := f.goCode()
 		if err != nil {
 			return nil, err
@@ -68,6 +71,14 @@ func (f *file) dropUnusedImports() error {
 		}
 	}
 	return nil
+}
+
+// indent formats a template, so that its parts can stand at any depth.
+func (f *file) indent() (err error) {
+	if templcode.IsTemplate(f.name) {
+		f.content, err = templcode.Format(f.name, f.content)
+	}
+	return err
 }
 
 // goCode returns the content of a Go file, or what templ generates for a template.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -14,7 +13,13 @@ type resource struct {
 	Module    string
 	One, Many name
 	Fields    []*field
+	Lines     []*resource
+	HasPage   bool
 	tables    schema // of the application, with this table
+
+	// Only lines have these.
+	parent *resource
+	Slice  name // the field of the parent's struct
 }
 
 func planResource(app *application, request request) (addition, error) {
@@ -28,7 +33,7 @@ func planResource(app *application, request request) (addition, error) {
 	if request.IsTeam || app.hasTeams() {
 		migrations.tables.markTeams()
 	}
-	r, err := newResource(app.module, request, migrations.tables)
+	r, err := newResource(app, request, migrations.tables)
 	if err != nil {
 		return addition{}, err
 	}
@@ -42,7 +47,7 @@ func planResource(app *application, request request) (addition, error) {
 	// "make dev" applies a migration as soon as it exists, so it is the last file.
 	files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
-	for _, f := range r.References() {
+	for _, f := range r.AllReferences() {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
 	}
@@ -51,33 +56,47 @@ func planResource(app *application, request request) (addition, error) {
 		notes = append(notes, "Without --team, these rows belong to no team."+textIf(namesUsers, " Their form shows the members of ALL teams."))
 	}
 	notes = append(notes, r.notesOnTablesWithoutKey()...)
+	if len(r.Files()) > 0 {
+		notes = append(notes, "Files are kept in the folder data/files. FILE_STORE names another one or a bucket, and a deployed site on PostgreSQL needs it.")
+	}
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
 	return addition{files: files, feature: r.One.Local() + "Feature", path: r.wayTo(r.Path(), r.Many), notes: notes}, nil
 }
 
-func newResource(module string, request request, tables schema) (*resource, error) {
-	r := &resource{access: request.access, Module: module, Many: request.name, tables: tables}
+func newResource(app *application, request request, tables schema) (*resource, error) {
+	r := &resource{access: request.access, Module: app.module, Many: request.name, HasPage: request.hasPage, tables: tables}
 	r.One = cmp.Or(request.singular, r.Many.singular())
 	if err := r.checkNames(); err != nil {
 		return nil, err
 	}
+	var fields []*field
 	for _, typed := range request.fields {
-		if err := r.addField(typed); err != nil {
+		f, err := r.addField(typed)
+		if err != nil {
 			return nil, fmt.Errorf("%s: %w", typed, err)
 		}
+		fields = append(fields, f)
+	}
+	if len(r.Inputs()) == 0 {
+		return nil, fmt.Errorf("files and lines cannot name a row of %s in its list: add a field like name:string", r.Many)
 	}
 	tables.apply(string(r.migration()))
 	if r.IsTeam {
 		tables.markTeams()
 	}
-	for i, f := range r.Fields {
+	for i, f := range fields {
 		if !f.IsReference() {
 			continue
 		}
 		if err := f.resolve(tables); err != nil {
 			return nil, fmt.Errorf("%s: %w", request.fields[i], err)
+		}
+	}
+	for _, reference := range request.under {
+		if err := r.placeUnder(app, reference); err != nil {
+			return nil, fmt.Errorf("--under %s: %w", reference, err)
 		}
 	}
 	return r, nil
@@ -102,12 +121,30 @@ func (r *resource) checkNames() error {
 	return nil
 }
 
-func (r *resource) addField(typed string) error {
+// addField adds a field to the resource, or to its lines.
+func (r *resource) addField(typed string) (*field, error) {
+	slice, typed, isOfLine := cutLines(typed)
 	f, err := parseField(typed)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	f.of = r
+	if isOfLine {
+		if f.of, err = r.linesNamed(slice); err != nil {
+			return nil, err
+		}
+		if err := f.of.checkLineField(f); err != nil {
+			return nil, err
+		}
+	}
+	if err := f.of.checkField(f); err != nil {
+		return nil, err
+	}
+	f.of.Fields = append(f.of.Fields, f)
+	return f, nil
+}
+
+func (r *resource) checkField(f *field) error {
 	instead := fmt.Sprintf("choose another name, such as %s_%s", r.One, f.Name)
 	switch {
 	case isKeyword(string(f.Column())):
@@ -121,24 +158,35 @@ func (r *resource) addField(typed string) error {
 	case f.IsFilter() && slices.Contains(listParameters, string(f.Name)):
 		return fmt.Errorf("the field gets a filter, and each list already uses %q: %s", f.Name, instead)
 	}
-	taken := []string{"ID", "Validate"}
-	for _, other := range r.Fields {
-		taken = append(taken, other.Name.Exported(), other.Column().Exported())
-	}
-	for _, member := range []string{f.Name.Exported(), f.Column().Exported()} {
-		if slices.Contains(taken, member) {
+	for _, member := range f.members() {
+		if slices.Contains(r.members(), member) {
 			return fmt.Errorf("the struct %s would have %s twice: %s", r.One.Exported(), member, instead)
 		}
 	}
-	r.Fields = append(r.Fields, f)
 	return nil
+}
+
+// members returns the names that the struct has so far.
+func (r *resource) members() []string {
+	members := []string{"ID", "Validate"}
+	for _, f := range r.Fields {
+		members = append(members, f.members()...)
+	}
+	for _, lines := range r.Lines {
+		members = append(members, lines.Slice.Exported())
+	}
+	return members
+}
+
+func (f *field) members() []string {
+	return []string{f.Name.Exported(), cmp.Or(f.Remover(), f.Column()).Exported()}
 }
 
 // Path returns the address of the list, without its team.
 func (r *resource) Path() string { return "/" + r.Many.Dashed() }
 
 // Alias returns the name of the table in its SELECT.
-func (r *resource) Alias() string { return string(r.Many[:1]) }
+func (r *resource) Alias() string { return string(cmp.Or(r.Slice, r.Many)[:1]) }
 
 // freeAlias returns a letter, with a number if another table of the SELECT has that letter.
 func (r *resource) freeAlias(letter string) string {
@@ -170,11 +218,22 @@ func (r *resource) Validated() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.Check() != "" })
 }
 
+// Inputs returns the fields that the dialog has before its lines and files. Files come last, because the server does not read what
+// follows one that is far too large.
+func (r *resource) Inputs() []*field {
+	return r.fieldsWhere(func(f *field) bool { return !f.IsFile() })
+}
+
 // Title returns the field whose cell opens a row.
 func (r *resource) Title() *field {
 	label := r.tables.label(string(r.Many))
-	i := slices.IndexFunc(r.Fields, func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
-	return r.Fields[max(i, 0)]
+	i := slices.IndexFunc(r.Inputs(), func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
+	return r.Inputs()[max(i, 0)]
+}
+
+// Unlisted returns the fields that the list leaves out, and that the page of a row shows.
+func (r *resource) Unlisted() []*field {
+	return r.fieldsWhere(func(f *field) bool { return f != r.Title() && f.Cell() == "" })
 }
 
 // Listed returns the fields that the list shows after the title.
@@ -185,10 +244,28 @@ func (r *resource) Listed() []*field {
 // Sorted returns the fields by which the list can sort.
 func (r *resource) Sorted() []*field { return r.fieldsWhere((*field).IsSorted) }
 
+// reads is what one of the two live queries follows.
+type reads struct {
+	*resource
+	Tables []target
+}
+
+// ListReads has the tables of the lines too, so that a column can sum them.
+func (r *resource) ListReads() reads { return reads{r, r.tablesOf(r.References())} }
+
+// RowReads is for the query of one row.
+func (r *resource) RowReads() reads { return reads{r, r.Followed()} }
+
 // Followed returns the tables that the resource's queries read, each once.
-func (r *resource) Followed() []target {
-	followed := []target{{Table: r.Many, Scope: r.Scope()}}
-	for _, f := range r.References() {
+func (r *resource) Followed() []target { return r.tablesOf(r.AllReferences()) }
+
+// tablesOf returns the resource's own tables, and those that the labels of some references read.
+func (r *resource) tablesOf(references []*field) []target {
+	var followed []target
+	for _, own := range r.withLines() {
+		followed = append(followed, target{Table: own.Many, Scope: r.Scope()})
+	}
+	for _, f := range references {
 		for _, table := range append([]string{string(f.Target.Table)}, f.Target.Reads()...) {
 			if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == name(table) }) {
 				followed = append(followed, target{Table: name(table), Scope: r.tables[table].scope()})
@@ -218,8 +295,12 @@ func (r *resource) notesOnTablesWithoutKey() []string {
 			change += ", such as a registration,"
 			remedy = "store the user's name"
 		}
+		parts := "lists"
+		if !slices.ContainsFunc(r.ListReads().Tables, func(listed target) bool { return listed.Table == t.Table }) {
+			parts = "dialogs"
+		}
 		notes = append(notes,
-			fmt.Sprintf("%s reads the open lists of %s again for ALL %ss.", change, r.Many.Words(), group),
+			fmt.Sprintf("%s reads the open %s of %s again for ALL %ss.", change, parts, r.Many.Words(), group),
 			fmt.Sprintf("  If that happens often, %s in each %s.", remedy, r.One.Words()))
 	}
 	if notes == nil {
@@ -238,15 +319,6 @@ func (r *resource) RowsOf(variable string) string {
 		return rows + ".In(" + s.ofRequest + ")"
 	}
 	return rows + ".In(" + variable + "." + s.Field + ")"
-}
-
-// Address returns the code for the address of the list with the filter f, followed by a text and by the values of more code.
-func (r *resource) Address(suffix string, more ...string) string {
-	path := strings.Join(append([]string{strconv.Quote(r.Path() + suffix)}, more...), "+")
-	if r.IsTeam {
-		return "f.Team.path(" + path + ")"
-	}
-	return path
 }
 
 func (r *resource) fieldsWhere(keep func(*field) bool) []*field {

@@ -50,7 +50,7 @@ func (f *field) Fixture() string {
 
 // Typed returns the fields whose values users type.
 func (r *resource) Typed() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.kind.values == "" })
+	return r.fieldsWhere(func(f *field) bool { return f.kind.values == "" && !f.IsFile() })
 }
 
 // Searched returns the fields that hold texts to search for.
@@ -63,7 +63,18 @@ func (r *resource) Unique() []*field {
 
 // Foreign returns the fields that refer to another table.
 func (r *resource) Foreign() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Many })
+	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Root().Many })
+}
+
+// Stored returns the SQL that is true for a column after the test has filled in its field with the sample 31.
+func (f *field) Stored() string {
+	switch {
+	case f.Target.Table == f.of.Many:
+		return string(f.Column()) + " IS NULL"
+	case f.IsReference(), f.IsFile():
+		return string(f.Column()) + " IS NOT NULL"
+	}
+	return string(f.Column()) + " = " + f.Sample("31").SQL
 }
 
 // Private returns the fields that refer to another table whose rows are not all offered.
@@ -93,7 +104,11 @@ var (
 
 // Parents returns the statements that give each user one row to refer to. That row has the id of its user.
 func (r *resource) Parents() []string {
-	return slices.Concat(r.insertParents(adasParent, r.Foreign(), "users"), r.insertParents(bensParent, r.Foreign(), "users"))
+	var foreign []*field
+	for _, table := range r.withLines() {
+		foreign = append(foreign, table.Foreign()...)
+	}
+	return slices.Concat(r.insertParents(adasParent, foreign, "users"), r.insertParents(bensParent, foreign, "users"))
 }
 
 // OwnParents returns the statements that give the row NN rows of its own, for its unique references.
@@ -158,4 +173,12 @@ func (t target) Choice() string {
 		return strconv.Quote(s.Typed)
 	}
 	return fmt.Sprintf("value.Title(%s(%s))", t.LabelType(), s.Go)
+}
+
+// EditQuery returns what follows the address of the list to open the dialog of the row r01.
+func (r *resource) EditQuery() string {
+	if r.HasPage {
+		return "/r01?edit-row=1"
+	}
+	return "?edit=r01"
 }

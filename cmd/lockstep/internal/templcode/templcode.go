@@ -21,6 +21,19 @@ func IsGenerated(name string) bool { return strings.HasSuffix(name, "_templ.go")
 // FileOf returns the name of the file that has the code of a template.
 func FileOf(template string) string { return strings.TrimSuffix(template, ".templ") + "_templ.go" }
 
+// Format returns a template with the indentation of "templ fmt".
+func Format(name string, template []byte) ([]byte, error) {
+	parsed, err := parser.ParseString(string(template))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	var formatted bytes.Buffer
+	if err := parsed.Write(&formatted); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return formatted.Bytes(), nil
+}
+
 // Generate returns the formatted code of a template. The name is its path in the application's folder.
 func Generate(name string, template []byte) ([]byte, error) {
 	parsed, err := parser.ParseString(string(template))

@@ -1,0 +1,159 @@
+package generate
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// parentPage is the page of another table's rows, on which a resource has a list.
+type parentPage struct {
+	One, Many name
+}
+
+// IDParameter returns the name of a row's id in the routes.
+func (p parentPage) IDParameter() string { return string(p.One) + "_id" }
+
+// placeUnder follows one flag --under.
+func (r *resource) placeUnder(app *application, typed name) error {
+	i := slices.IndexFunc(r.Fields, func(f *field) bool { return f.IsReference() && (f.Name == typed || f.Column() == typed) })
+	if i < 0 {
+		i = slices.IndexFunc(r.Fields, func(f *field) bool { return f.Target.Table == typed })
+	}
+	if i < 0 {
+		return fmt.Errorf("it must name a reference of the new resource: add the field %s:references", typed.singular())
+	}
+	f, table := r.Fields[i], r.Fields[i].Target.Table
+	if slices.ContainsFunc(r.Under(), func(other *field) bool { return other.Target.Table == table }) {
+		return fmt.Errorf("the page of one of the %s can have only one list of %s: leave out this flag", table.Words(), r.Many.Words())
+	}
+	if r.IsTeam && !f.StaysInTeam() {
+		return fmt.Errorf("the pages of %s are in no team, so they cannot show a team's %s: leave out this flag", table.Words(), r.Many.Words())
+	}
+	f.Page = app.pageOf(r.Route("/"+table.Dashed()), table)
+	if table == r.Many && r.HasPage {
+		f.Page = &parentPage{r.One, r.Many}
+	}
+	if f.Page == nil {
+		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page", table)
+	}
+	return nil
+}
+
+// pageOf finds the page that --page has given to the rows of a table, whose list has a route. It returns nil if there is none.
+func (app *application) pageOf(route string, table name) *parentPage {
+	for c := range app.claims {
+		parameter, isBelow := strings.CutPrefix(string(c), strings.TrimSuffix(string(pageRoute(route+"/{")), `"`))
+		one, isID := strings.CutSuffix(parameter, `_id}"`)
+		if isBelow && isID && app.claims[identifier("app.show"+name(one).Exported())] != "" {
+			return &parentPage{name(one), table}
+		}
+	}
+	return nil
+}
+
+// Under returns the references whose rows have the list on their pages.
+func (r *resource) Under() []*field {
+	return r.fieldsWhere(func(f *field) bool { return f.Page != nil })
+}
+
+// RouteUnder returns the route of the list on the page to which the field refers.
+func (f *field) RouteUnder() string {
+	return f.of.Route("/" + f.Page.Many.Dashed() + "/{" + f.Page.IDParameter() + "}" + f.of.Path())
+}
+
+// AddressUnder returns the code for the address of that list, with the filter f.
+func (f *field) AddressUnder() string {
+	return f.of.inTeam("f.Team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "f."+f.Column().Exported(), strconv.Quote(f.of.Path()))
+}
+
+// IDParameter returns the name of a row's id in the routes. With a page, it must differ from the ids in the lists on that page.
+func (r *resource) IDParameter() string {
+	if r.HasPage {
+		return parentPage{r.One, r.Many}.IDParameter()
+	}
+	return "id"
+}
+
+// RowRoute returns the route of one row.
+func (r *resource) RowRoute() string { return r.Route(r.Path()) + "/{" + r.IDParameter() + "}" }
+
+// ListRoute returns the code for a route of the list. A list that is served several times has its route in the variable path.
+func (r *resource) ListRoute(suffix string) string {
+	if len(r.Under()) == 0 {
+		return strconv.Quote(r.Route(r.Path()) + suffix)
+	}
+	return "path" + textIf(suffix != "", "+"+strconv.Quote(suffix))
+}
+
+// Address returns the code for the address of the list with the filter f, followed by a text and by the values of more code.
+func (r *resource) Address(suffix string, more ...string) string {
+	if len(r.Under()) > 0 {
+		return strings.Join(append([]string{"f.path()" + textIf(suffix != "", "+"+strconv.Quote(suffix))}, more...), "+")
+	}
+	return r.AddressIn("f.Team", suffix, more...)
+}
+
+// AddressIn is Address for the list that is on no other page. team is the code of its team.
+func (r *resource) AddressIn(team, suffix string, more ...string) string {
+	return r.inTeam(team, append([]string{strconv.Quote(r.Path() + suffix)}, more...)...)
+}
+
+// inTeam returns the code for an address from that of its team and of its parts.
+func (r *resource) inTeam(team string, parts ...string) string {
+	if r.IsTeam {
+		return team + ".path(" + strings.Join(parts, "+") + ")"
+	}
+	return strings.Join(parts, "+")
+}
+
+// KeyIn returns the code for the parameter of the query of one row. The scope is that of a variable, as in RowsOf.
+func (r *resource) KeyIn(variable, id string) string {
+	s := r.Scope()
+	switch {
+	case s == nil:
+		return id
+	case variable == "r":
+		return fmt.Sprintf("%sKey{%s: %s, ID: %s}", r.One.Exported(), s.Field, s.ofRequest, id)
+	}
+	return fmt.Sprintf("%sKey{%s: %s.%[2]s, ID: %[4]s}", r.One.Exported(), s.Field, variable, id)
+}
+
+// KeyType returns the type of KeyIn.
+func (r *resource) KeyType() string {
+	if r.Scope() == nil {
+		return "string"
+	}
+	return r.One.Exported() + "Key"
+}
+
+// TableNeedsFilter reports whether the components of the list get the filter in place of its link. An open page has no other way to its
+// team, and to the row under which the list stands.
+func (r *resource) TableNeedsFilter() bool { return r.IsTeam || len(r.Under()) > 0 }
+
+// CellsNeedFilter reports whether a cell depends on the filter, or has an address in the team.
+func (r *resource) CellsNeedFilter() bool {
+	return len(r.Under()) > 0 || r.IsTeam && (r.HasPage || len(r.Files()) > 0)
+}
+
+// FieldsNeedTeam reports whether an input has choices or an address in the team.
+func (r *resource) FieldsNeedTeam() bool {
+	return r.IsTeam && len(r.AllReferences())+len(r.Files()) > 0
+}
+
+// ViewParameter returns the parameter of the components on the page of a row.
+func (r *resource) ViewParameter() string {
+	if r.IsTeam {
+		return "view " + r.One.Exported() + "View"
+	}
+	return "here ui.Link"
+}
+
+// Here returns the code for the address of that page.
+func (r *resource) Here() string {
+	if r.IsTeam {
+		return "view.Here"
+	}
+	return "here"
+}
