@@ -88,7 +88,7 @@ func (c column) checkInput(def Def, lookups string) error {
 	_, decimalMark := ui.NumberMarks()
 	_, isFloat := c.zero().(float64)
 	switch {
-	case c.name == "-" || c.field.Tag.Get("form") == "server":
+	case c.name == "-" || c.field.Tag.Get("form") == "server" || def.isOfLines && c.db == "id":
 		return nil
 	case !c.isWritten():
 		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)

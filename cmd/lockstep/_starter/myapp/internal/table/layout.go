@@ -39,6 +39,8 @@ type Def struct {
 	Enums       Enums      // are sorted in the order of their values
 	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
 	Lines       Lines      // are read and stored with their row
+
+	isOfLines bool // a form sends the id
 }
 
 // Enums has the possible values of fields, by their names in JSON.

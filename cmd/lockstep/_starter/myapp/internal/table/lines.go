@@ -36,6 +36,7 @@ type parent struct {
 // NewLines returns a table in which a column has the id of the parent. It also has the integer position, and the parent's column for
 // the owner or the team.
 func NewLines[T any](parentColumn string, def Def) AnyLines {
+	def.isOfLines = true
 	return lineTable[T]{newLayout[T](def), quote(parentColumn)}
 }
 
