@@ -29,7 +29,12 @@ var checkedResources = []string{
 	"--team deals title:string 'client:references?' 'seller:references:users?'",
 	"--team --actor scoreboard",
 	"--team stages deal:references 'previous:references:stages?' 'fee:references?' done:bool 'owner:references:users?'",
+	"--page --under parent folders name:string 'parent:references:folders?' scan:file:image,100kB marks.done:bool 'marks.see:references:folders?'",
 }
+
+// otherNames lets one application follow two guides that both have customers and invoices. The names keep their lengths and first letters,
+// which the guide's code depends on.
+var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
 
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	t.Parallel()
@@ -39,7 +44,8 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	starterTests := s.testsIn("*_test.go")
 	s.followPage(strings.ReplaceAll(readFile(t, "../../docs/guide/teams.md"), "example.com/myapp", "example.com/generated"))
 	must(t, manualtest.Files{"guide_test.go": readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")}.Write(s.dir))
-	s.run("rm customers_test.go invoices_test.go && make generate") // clients and deals have the same tests
+	s.followPage(otherNames.Replace(readFile(t, "../../docs/guide/related-records.md")))
+	s.run("rm customers_test.go invoices_test.go services_test.go && make generate") // clients and deals have the same tests
 	earlierTests := s.testsIn("*_test.go")
 	seed := seedtest.Seed(t)
 	s.env["LOCKSTEP_TEST_SEED"], s.env["LOCKSTEP_TEST_FULL"] = fmt.Sprint(seed), os.Getenv("LOCKSTEP_TEST_FULL")
@@ -93,7 +99,7 @@ func randomResources(random *rand.Rand) []string {
 		maps ranges children queries keys responsibilities_of_editors`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
-	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references")
+	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references file")
 	count := 3
 	if full {
 		count = len(plurals)
@@ -104,17 +110,24 @@ func randomResources(random *rand.Rand) []string {
 	for i, p := range random.Perm(len(plurals))[:count] {
 		flag := []string{"", "--admin", "--team", "--shared"}[i%4]
 		targets := slices.Concat(private[flag], public)
-		line, hasLabel := flag+" "+plurals[p], false
-		for _, n := range random.Perm(len(names))[:1+random.IntN(8)] {
-			typ := types[random.IntN(len(types))]
-			hasLabel = hasLabel || typ != "bool"
+		line, hasLabel := flag+[]string{" ", " --page "}[random.IntN(2)]+plurals[p], false
+		for j, n := range random.Perm(len(names))[:1+random.IntN(8)] {
+			name, typ := names[n], types[random.IntN(len(types))]
+			if j == 0 && typ == "file" { // a row needs a title
+				typ = "string"
+			}
+			isOfLine := j > 0 && typ != "file" && name != "position" && len(plurals[p]) < 20 && random.IntN(3) == 0
+			if isOfLine {
+				name = "parts." + name
+			}
+			hasLabel = hasLabel || typ != "bool" && typ != "file" && !isOfLine
 			if typ == "references" {
 				typ += ":" + targets[random.IntN(len(targets))]
 			}
-			if !strings.HasPrefix(typ, "enum") && typ != "bool" && typ != "text" && random.IntN(4) == 0 {
+			if !strings.HasPrefix(typ, "enum") && typ != "bool" && typ != "text" && typ != "file" && !isOfLine && random.IntN(4) == 0 {
 				typ += ":unique"
 			}
-			line += fmt.Sprintf(" '%s:%s%s'", names[n], typ, []string{"", "?"}[random.IntN(2)])
+			line += fmt.Sprintf(" '%s:%s%s'", name, typ, []string{"", "?"}[random.IntN(2)])
 		}
 		lines = append(lines, line)
 		if hasLabel && private[flag] != nil {

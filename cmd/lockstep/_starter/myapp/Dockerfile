@@ -11,7 +11,7 @@ RUN mkdir -p /app/data && chown 10001:10001 /app/data && chmod 700 /app/data
 COPY --from=build /bin/app /bin/app
 USER 10001:10001
 WORKDIR /app
-# The SQLite file and the key. On PostgreSQL, it stays empty.
+# The SQLite file, the key, and uploads unless FILE_STORE is set.
 VOLUME /app/data
 ENV PORT=8080
 EXPOSE 8080

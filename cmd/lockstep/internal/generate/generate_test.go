@@ -284,6 +284,11 @@ func TestMigrationsOfTwoBranchesGetDifferentNumbers(t *testing.T) {
 func TestApplicationThatAppliesMigrationsInOrderKeepsCountingThem(t *testing.T) {
 	f := newFolder(t)
 	f.write("migrate.go", strings.Replace(f.files()["migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
+	for name := range f.files() {
+		if strings.HasPrefix(name, "migrations/2") { // it has only the first migrations
+			must(t, os.Remove(filepath.Join(f.path, name)))
+		}
+	}
 	if out := f.generate("products name:string"); !strings.Contains(out, "003_products.sql") || !strings.Contains(out, "lockstep update") {
 		t.Errorf("the output is:\n%s", out)
 	}

@@ -80,7 +80,9 @@ func (l *layout[T]) keepFile(ctx context.Context, tx *sql.Tx, c column, file act
 	if err != nil {
 		return description, err
 	}
-	if !slices.ContainsFunc(holders, func(h fileHolder) bool { return strings.EqualFold(h.Table, l.def.Name) && strings.EqualFold(h.Column, c.db) }) {
+	if !slices.ContainsFunc(holders, func(h fileHolder) bool {
+		return strings.EqualFold(h.Table, l.def.Name) && strings.EqualFold(h.Column, c.db)
+	}) {
 		return description, fmt.Errorf(`store a file in %s.%s: the column needs "REFERENCES stored_files", or its files would be deleted`, l.def.Name, c.db)
 	}
 	document, err := json.Marshal(file)

@@ -16,7 +16,7 @@ import (
 //
 //	Lines []InvoiceLine `json:"lines" db:"-"`
 //
-// Read and Lock fill that slice, and Insert and Update store it. A row of Select or List has no lines.
+// Read and Lock fill that slice, and Insert and Update store it. In a row of Select or List it is nil, and Update then leaves the lines alone.
 type Lines map[string]AnyLines
 
 // AnyLines is a result of NewLines.
@@ -64,7 +64,7 @@ func (t lineTable[T]) readLines(ctx context.Context, db Querier, of parent) ([]T
 	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // SQLite must use the index of the parent, and not that of the owner
 	q.Where(t.def.Alias+"."+t.parentColumn+" = ?", of.id)
 	q.order = fmt.Sprintf(" ORDER BY %[1]s.position, %[1]s.id", t.def.Alias)
-	var lines []T
+	lines := []T{}
 	err := forEach(ctx, db, q, "", t.Scan, func(line T) { lines = append(lines, line) })
 	return lines, err
 }
@@ -162,6 +162,9 @@ func (r Rows[T]) readLines(ctx context.Context, db Querier, row *T) error {
 
 func (r Rows[T]) saveLines(ctx context.Context, tx *sql.Tx, id string, row *T) error {
 	for _, lines := range r.lines {
+		if lines.in(row).IsNil() {
+			continue
+		}
 		if err := lines.table.save(ctx, tx, r.asParent(id, lines), lines.in(row)); err != nil {
 			return err
 		}
@@ -175,6 +178,10 @@ func (r Rows[T]) asParent(id string, lines linesField) parent {
 
 func (l *layout[T]) cleanLines(stored, row *T) {
 	for _, lines := range l.lines {
-		lines.table.clean(lines.in(stored), lines.in(row))
+		before, after := lines.in(stored), lines.in(row)
+		if after.IsNil() && !before.IsNil() { // an edit has removed all lines
+			after.Set(reflect.MakeSlice(after.Type(), 0, 0))
+		}
+		lines.table.clean(before, after)
 	}
 }

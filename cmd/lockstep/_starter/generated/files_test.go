@@ -1,0 +1,171 @@
+package main
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web/files"
+	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/generated/internal/table"
+)
+
+const fileOfFirstImprint = allImprints + "/m01/file/pdf"
+
+func pdfNamed(name string) webtest.File {
+	return webtest.File{Name: name + ".pdf", Content: []byte("%PDF-1.4\n" + name)}
+}
+
+// attachPDF gives the imprint m01 a file, and returns its description.
+func (s site) attachPDF(browser *webtest.Visitor, name string) actors.File {
+	browser.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed(name)).Press("Save")
+	row, err := imprintRows.In("acme").Read(s.t.Context(), s.db, "m01")
+	must(s.t, err)
+	want(s.t, "name of the stored file", row.PDF.Name, name+".pdf")
+	return row.PDF
+}
+
+func (s site) hasContent(file actors.File) bool {
+	content, err := files.Open(s.t.Context(), s.config.fileStore, file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false
+	}
+	must(s.t, err)
+	must(s.t, content.Close())
+	return true
+}
+
+func (s site) waitForDeletion(file actors.File) {
+	s.t.Helper()
+	for deadline := time.Now().Add(time.Minute); s.hasContent(file); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			s.t.Fatalf("%s is still in the store", file.Name)
+		}
+	}
+}
+
+// wantKept runs the job that a request enqueues for a dropped file, however often and late that may be.
+func (s site) wantKept(what string, file actors.File) {
+	s.t.Helper()
+	must(s.t, s.deleteUnusedFiles(s.t.Context(), actors.JobCall[[]string]{In: []string{file.Key, file.Key}}))
+	want(s.t, what, s.hasContent(file), true)
+}
+
+func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
+	s, ada, _ := siteWithMill(t)
+	replaced, removed := s.attachPDF(ada, "replaced"), s.attachPDF(ada, "removed")
+	s.waitForDeletion(replaced)
+	ada.Get(editOfFirstImprint).Form("dialog form").Fill("subject", "Other").Press("Save")
+	want(t, "after a save without a file", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nremoved")
+
+	ada.Get(editOfFirstImprint).Form("dialog form").Fill("remove_pdf", "on").Press("Save")
+	s.waitForDeletion(removed)
+	want(t, "download", s.get(ada, fileOfFirstImprint).StatusCode, http.StatusNotFound)
+
+	deleted := s.attachPDF(ada, "deleted")
+	ada.Get(allImprints+"?page=2").Form("#selection").Fill("ids", "m01", "m02").Press("Delete")
+	s.waitForDeletion(deleted)
+	want(t, "descriptions", s.count("stored_files"), 0)
+}
+
+func TestNewFileWinsOverTheBoxThatRemovesTheOldOne(t *testing.T) {
+	s, ada, _ := siteWithMill(t)
+	s.attachPDF(ada, "old")
+	ada.Get(editOfFirstImprint).Form("dialog form").Fill("remove_pdf", "on").Attach("pdf", pdfNamed("new")).Press("Save")
+	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nnew")
+}
+
+func TestFileStaysWhileAnyRowHasIt(t *testing.T) {
+	s, ada, _ := siteWithMill(t)
+	file, rows := s.attachPDF(ada, "kept"), imprintRows.In("acme")
+	errFailed := errors.New("failed")
+	err := s.db.transact(t.Context(), func(tx *sql.Tx) error {
+		_, err := rows.Delete(t.Context(), tx, []string{"m01"})
+		return errors.Join(err, errFailed)
+	})
+	want(t, "error", err.Error(), errFailed.Error())
+	s.wantKept("after a rollback", file)
+
+	s.exec(`CREATE TABLE "Old papers" ("The scan" text REFERENCES stored_files); INSERT INTO "Old papers" SELECT pdf FROM imprints`)
+	s.attachPDF(ada, "next")
+	s.wantKept("in a table without a resource", file)
+
+	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error {
+		_, err := rows.Insert(t.Context(), tx, Imprint{Subject: "Copy", ComposerID: "mill", Status: "draft", Due: "2027-01-01", PDF: file})
+		return err
+	}))
+	s.exec(`DROP TABLE "Old papers"`)
+	s.wantKept("in a copy of the row", file)
+
+	s.exec(`DELETE FROM teams WHERE id = 'acme'`)
+	must(t, s.findUnusedFiles(t.Context(), actors.JobCall[actors.None]{}))
+	s.waitForDeletion(file)
+}
+
+func TestFileIsRefusedForAColumnWithoutItsForeignKey(t *testing.T) {
+	type Paper struct {
+		ID   string      `db:"id" fieldtag:"title" form:"server"`
+		Scan actors.File `db:"scan"`
+	}
+	s := openSite(t)
+	s.exec(`CREATE TABLE loose_papers (id text, created bigint, scan text)`)
+	err := s.db.transact(context.Background(), func(tx *sql.Tx) error {
+		_, err := table.New[Paper](table.Def{Name: "loose_papers", Alias: "p"}).Insert(t.Context(), tx, Paper{Scan: actors.File{Key: "k"}})
+		return err
+	})
+	want(t, "error names the fix", err != nil && strings.Contains(err.Error(), "REFERENCES stored_files"), true)
+}
+
+func TestPictureHasAPreviewAndItsLimitIsStated(t *testing.T) {
+	s, ada, _ := siteWithFolders(t)
+	page := ada.Load("/folders/r01?edit-row=1")
+	want(t, "limit", page.Text(".upload small"), "Up to 100 kB")
+	large := webtest.File{Name: "large.gif", Content: []byte("GIF89a" + strings.Repeat("x", 100_000))}
+	page.Form("dialog form").Attach("scan", large).Press("Save")
+	want(t, "error", page.Form("dialog form").Errors()["scan"], "This file is too large. The limit is 100 kB.")
+
+	fillFolder(page.Form("dialog form")).Press("Save")
+	want(t, "preview", s.get(ada, page.Find(".facts img")[0].Attr("src")).Header.Get("Content-Type"), "image/gif")
+	want(t, "a field that is no file", s.get(ada, "/folders/r01/file/name").StatusCode, http.StatusNotFound)
+}
+
+func TestFileStoreIsChosenByOneSetting(t *testing.T) {
+	load := func(place, database string) (files.Store, error) {
+		return loadFileStore(func(string) string { return place }, config{databaseURL: database})
+	}
+	const postgres, folder = "postgres://127.0.0.1/lockstep_unused", "FILE_STORE must be a folder"
+	for place, text := range map[string]string{
+		"":                                      "FILE_STORE is not set",
+		"s3://bucket":                           folder,
+		"s3:/key:hunter2@127.0.0.1/bucket":      folder,
+		"s3://key:hunter/2@127.0.0.1/bucket":    "%2F",
+		"s3://key:12/hunter@127.0.0.1":          "%2F",
+		"s3://key@127.0.0.1/bucket":             folder,
+		"https://key:hunter2@127.0.0.1/bucket":  folder,
+		"s3://key:hunter2@127.0.0.1/bucket?x=1": folder,
+	} {
+		if _, err := load(place, postgres); err == nil || !strings.Contains(err.Error(), text) || strings.Contains(err.Error(), "hunter") {
+			t.Errorf("%s: the error is %v, want one with %q and without the secret", place, err, text)
+		}
+	}
+	_, err := load(` "s3://key:hunter%2F2@127.0.0.1:1/bucket/?region=auto"`, postgres)
+	must(t, err)
+
+	data := t.TempDir()
+	for place, folder := range map[string]string{"": "files", filepath.Join(data, "chosen"): "chosen"} {
+		store, err := load(place, filepath.Join(data, "app.db"))
+		must(t, err)
+		must(t, store.Put(t.Context(), "a/b", strings.NewReader("content")))
+		_, err = os.Stat(filepath.Join(data, folder))
+		must(t, err)
+	}
+}

@@ -1,0 +1,130 @@
+package main
+
+import (
+	"database/sql"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/generated/internal/table"
+)
+
+const editOfFirstImprint = allImprints + "/m01?edit-row=1"
+
+// siteWithLines gives the imprint m01 the lines a and b, and m02 the line c.
+func siteWithLines(t *testing.T) (s site, ada, ben *webtest.Visitor) {
+	s, ada, ben = siteWithMill(t)
+	s.exec(`INSERT INTO imprint_lines (id, team_id, created, imprint_id, position, service_id, quantity, price) VALUES
+		('b', 'acme', 1, 'm01', 1, 'jam', 2, 200), ('a', 'acme', 2, 'm01', 0, 'tea', 1, 100), ('c', 'acme', 3, 'm02', 0, 'tea', 3, 300)`)
+	return s, ada, ben
+}
+
+// storedLines returns the lines of an imprint like "a:tea:1", with "new" for a random id.
+func (s site) storedLines(imprint string) string {
+	type line struct {
+		Text string `db:"text"`
+	}
+	const read = `SELECT CASE WHEN length(id) > 1 THEN 'new' ELSE id END || ':' || service_id || ':' || quantity AS text
+		FROM imprint_lines WHERE imprint_id = $1 ORDER BY position`
+	lines, err := table.ReadAll[line](s.t.Context(), s.db, read, imprint)
+	must(s.t, err)
+	var texts []string
+	for _, l := range lines {
+		texts = append(texts, l.Text)
+	}
+	return strings.Join(texts, " ")
+}
+
+func TestLinesAreChangedAddedAndRemovedInOneSave(t *testing.T) {
+	s, ada, ben := siteWithLines(t)
+	page, list := ben.Get(allImprints+"/m01"), ben.Get(allImprints+"?page=2")
+	form := ada.Load(editOfFirstImprint).Form("dialog form")
+	form.Press(`.line:has([name="lines.0.id"]) > button`)
+	form.Press("Add line")
+	form.Fill("lines.1.quantity", "5").Fill("lines.2.service_id", "tea").Fill("lines.2.quantity", "0").Fill("lines.2.price", "1")
+	form.Press("Save")
+	want(t, "error", form.Errors()["lines.2.quantity"], "Enter 1 to 100,000.")
+	want(t, "after the refusal", s.storedLines("m01"), "a:tea:1 b:jam:2")
+
+	form.Fill("lines.2.quantity", "7").Press("Save")
+	want(t, "stored", s.storedLines("m01"), "b:jam:5 new:tea:7")
+	page.WaitText("#imprint-line-b [data-label=Quantity]", "5")
+	list.WaitText("#imprint-m01 [data-label=Total]", "$17.00")
+}
+
+func TestLineCannotTakeTheIDOrTheServiceOfAnother(t *testing.T) {
+	s, ada, _ := siteWithLines(t)
+	add := func(lines string) int {
+		return s.post(ada, allImprints, `{"subject": "New", "composer_id": "mill", "status": "draft", "due": "2027-01-01", "lines": [`+lines+`]}`)
+	}
+	const line = `{"id": "c", "service_id": "jam", "quantity": 9, "price": "1"}`
+	want(t, "another team's service", add(line+","+strings.Replace(line, "jam", "secret", 1)), http.StatusUnprocessableEntity)
+	want(t, "101 lines", add(line+strings.Repeat(","+line, 100)), http.StatusUnprocessableEntity)
+	want(t, "imprints", s.count(`imprints`), 31)
+	want(t, "100 lines", add(line+strings.Repeat(","+line, 99)), http.StatusOK)
+
+	page := ada.Load(editOfFirstImprint)
+	page.Submit("dialog form", url.Values{"lines.1.service_id": {"secret"}})
+	want(t, "error", page.Form("dialog form").Errors()["lines.1.service_id"], "This no longer exists. Choose another.")
+	ada.Load(editOfFirstImprint).Submit("dialog form", url.Values{"lines.1.id": {"c"}, "lines.1.quantity": {"8"}})
+	want(t, "the other imprint", s.storedLines("m02"), "c:tea:3")
+}
+
+func TestEditOfALineMergesWithThatOfAnotherField(t *testing.T) {
+	s, ada, ben := siteWithLines(t)
+	subject, stale := ada.Load(editOfFirstImprint).Form("dialog form"), ada.Load(editOfFirstImprint).Form("dialog form")
+	line := ben.Load(editOfFirstImprint).Form("dialog form")
+	line.Fill("lines.0.quantity", "4").Press("Save")
+	subject.Fill("subject", "Merged").Press("Save")
+	want(t, "subject", s.count(`imprints WHERE subject = 'Merged'`), 1)
+
+	stale.Fill("lines.1.quantity", "6").Press("Save")
+	want(t, "conflicts", len(stale.Conflicts()), 1)
+	want(t, "stored", s.storedLines("m01"), "a:tea:4 b:jam:2")
+}
+
+func TestOldLineThatBreaksACheckDoesNotBlockOtherFields(t *testing.T) {
+	s, ada, _ := siteWithLines(t)
+	s.exec(`UPDATE imprint_lines SET quantity = 0 WHERE id = 'a'`)
+	ada.Get(editOfFirstImprint).Form("dialog form").Fill("subject", "Saved").Press("Save")
+	want(t, "subject", s.count(`imprints WHERE subject = 'Saved'`), 1)
+
+	form := ada.Load(editOfFirstImprint).Form("dialog form")
+	form.Fill("lines.0.quantity", "-1").Press("Save")
+	want(t, "a new wrong value", form.Errors()["lines.0.quantity"], "Enter 1 to 100,000.")
+}
+
+func TestLinesGoWithTheirParentAndKeepTheirService(t *testing.T) {
+	s, ada, _ := siteWithLines(t)
+	form := ada.Get("/teams/acme/services").Form("#selection")
+	form.Fill("ids", "jam").Press("Delete")
+	want(t, "refusal", form.Alert(), "Nothing was deleted, because “Jam” is still used in Imprint lines.")
+
+	ada.Get(editOfFirstImprint).Form("#delete").Submit()
+	want(t, "lines after the imprint", s.count(`imprint_lines`), 1)
+	s.exec(`DELETE FROM teams WHERE id = 'acme'`)
+	want(t, "lines after the team", s.count(`imprint_lines`), 0)
+}
+
+func TestLinesAreAllRemovedOnlyOnPurpose(t *testing.T) {
+	s, ada, _ := siteWithLines(t)
+	rows := imprintRows.In("acme")
+	q := rows.Select()
+	q.Where(`i.id = 'm01'`)
+	listed, err := table.ReadOne(t.Context(), s.db, q, rows.Scan)
+	must(t, err)
+	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error { return rows.Update(t.Context(), tx, listed) }))
+	want(t, "after an update of a listed row", s.storedLines("m01"), "a:tea:1 b:jam:2")
+
+	for id, open := range map[string]func(string, ...webtest.Option) *webtest.Page{"m01": ada.Get, "m02": ada.Load} {
+		page := open(allImprints + "/" + id + "?edit-row=1")
+		for range page.Find(".line") {
+			page.Form("dialog form").Press("Remove this line")
+		}
+		page.Form("dialog form").Press("Save")
+		want(t, "after the form of "+id, s.storedLines(id), "")
+	}
+}

@@ -1,0 +1,54 @@
+package generate
+
+import "testing"
+
+func TestMistakeWithPagesLinesOrFilesIsNamed(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--shared --page rooms name:string")
+	f.generate("--shared desks name:string")
+	for line, want := range map[string]string{
+		"stays day:date --under room":                                     "add the field room:references",
+		"stays desk:references --under desk":                              "generate desks with --page",
+		"stays parent:references:stays? day:date --under parent":          "generate stays with --page",
+		"moves a:references:rooms b:references:rooms --under a --under b": "only one list of moves",
+		"--team stays room:references --under room":                       "pages of rooms are in no team",
+		"--page --actor board":                                            "--actor takes only a name",
+		"bills name:string line.item:string":                              "write a plural",
+		"bills name:string lines.parts.item:string":                       "cannot be a name",
+		"bills name:string lines:int lines.item:string":                   "Lines twice",
+		"bills name:string lines.item:string lines:int":                   "Lines twice",
+		"bills name:string lines.bill:references":                         "manages the columns position and bill_id",
+		"bills name:string lines.position:int":                            "manages the columns position",
+		"bills name:string lines.scan:file":                               "as a resource with --under bill",
+		"bills name:string lines.sku:string:unique":                       "cannot be unique",
+		"bills name:string very_long_name_of_the_lines.item:string":       "the limit is 27",
+		"--shared bills name:string lines.note:references":                "private to its owner",
+		"bills lines.item:string scan:file":                               "add a field like name:string",
+		"bills name:string scan:file:docx":                                "the tag accept",
+		"bills name:string scan:file:1MB,2MB":                             "one size",
+		"bills name:string scan:file:unique":                              "cannot be unique",
+		"bills name:string scan:file? remove_scan:bool":                   "RemoveScan twice",
+		"bills name:string scan:attachment":                               "write scan:file",
+	} {
+		f.refuses(line, want)
+	}
+}
+
+func TestPageIsFoundUnderTheNamesThatPeopleType(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--page equipment --singular device name:string")
+	for line, file := range map[string]string{
+		"repairs tool:references:equipment --under tool":     "repairs.go",
+		"loans tool:references:equipment --under=Tool_ID":    "loans.go",
+		"checks tool:references:equipment --under equipment": "checks.go",
+	} {
+		f.generate(line)
+		f.has(file, `"/equipment/{device_id}/`, "a.showDevice)")
+	}
+}
+
+func TestFileTakesItsLimitsAsPeopleTypeThem(t *testing.T) {
+	f := newFolder(t)
+	f.generate("papers a:file:.PDF,image:20mb? name:string b:file")
+	f.has("papers.go", `db:"a" max:"20MB" accept:"application/pdf,image/*"`, "db:\"b\" max:\"10MB\"`", `db:"name" fieldtag:"title`)
+}
