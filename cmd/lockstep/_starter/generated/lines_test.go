@@ -122,7 +122,7 @@ func TestLinesAreAllRemovedOnlyOnPurpose(t *testing.T) {
 	for id, open := range map[string]func(string, ...webtest.Option) *webtest.Page{"m01": ada.Get, "m02": ada.Load} {
 		page := open(allImprints + "/" + id + "?edit-row=1")
 		for range page.Find(".line") {
-			page.Form("dialog form").Press("Remove this line")
+			page.Form("dialog form").Press(".line:first-of-type > button")
 		}
 		page.Form("dialog form").Press("Save")
 		want(t, "after the form of "+id, s.storedLines(id), "")
