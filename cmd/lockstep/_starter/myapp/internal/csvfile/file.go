@@ -1,0 +1,197 @@
+// Package csvfile reads a CSV file as people save it. It finds the encoding, the separator and the head, and leaves out a title above the
+// head and empty rows. It knows nothing of what the cells mean. Its memory does not grow with the file.
+package csvfile
+
+import (
+	"bufio"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/encoding"
+)
+
+// maxRowBytes keeps a quotation mark that is never closed from reading the rest of the file into memory.
+const maxRowBytes = 1 << 20
+
+var errLongRow = errors.New("the row is too long")
+
+// Refusal tells the user why a file cannot be read, and what to do. It quotes no cell.
+type Refusal string
+
+func (r Refusal) Error() string { return string(r) }
+
+// Row has the cells of one row. Its line is the one in which it begins, counted from 1.
+type Row struct {
+	Line  int      `json:"line"`
+	Cells []string `json:"cells"`
+}
+
+// Format says how a file was saved.
+type Format struct {
+	Encoding  string `json:"encoding"` // such as "UTF-8"
+	HasBOM    bool   `json:"has_bom"`
+	Separator rune   `json:"separator"` // OneColumn if the head has none
+	HeadLine  int    `json:"head_line"`
+	Titles    int    `json:"titles"` // the number of rows above the head that are not empty
+}
+
+// Heads are the names of columns that the caller expects. They help to find the head and the separator.
+type Heads interface {
+	Has(head string) bool
+}
+
+// File is a file that Open has read to its end without a mistake.
+type File struct {
+	Format
+	Head  []string
+	Count int // of the rows below the head
+
+	content       io.ReadSeeker
+	encoding      encoding.Encoding
+	isPadded      bool // a space follows each separator
+	hasBareQuotes bool // as in 5" disk
+}
+
+// Open reads the whole content to find its format. The error is a Refusal if the content is at fault.
+func Open(content io.ReadSeeker, expected Heads) (*File, error) {
+	f := &File{content: content}
+	if err := f.findEncoding(); err != nil {
+		return nil, err
+	}
+	if err := f.findHead(expected); err != nil {
+		return nil, err
+	}
+	err := f.count()
+	if errors.Is(err, errRecount) {
+		err = f.count()
+	}
+	return f, err
+}
+
+// Rows returns the rows below the head that are not empty. They can have more or fewer cells than the head.
+func (f *File) Rows() iter.Seq2[Row, error] {
+	return func(yield func(Row, error) bool) {
+		for row, err := range f.records() {
+			if err != nil {
+				yield(Row{}, explain(row.Line, err))
+				return
+			}
+			if row.Line > f.HeadLine && filled(row.Cells) > 0 && !yield(row, nil) {
+				return
+			}
+		}
+	}
+}
+
+var errRecount = errors.New("the file has bare quotes, and must be counted again")
+
+// count reads the head and counts the rows. It first reads strictly, because a lenient reader joins all rows after an open quotation
+// mark. If the only mistakes are quotation marks inside of cells, it makes the reader lenient, and returns errRecount.
+func (f *File) count() error {
+	f.Count = 0
+	foundBareQuote := false
+	for row, err := range f.records() {
+		switch {
+		case errors.Is(err, csv.ErrBareQuote):
+			foundBareQuote = true
+		case err != nil:
+			return explain(row.Line, err)
+		case row.Line == f.HeadLine:
+			f.Head = row.Cells
+		case filled(row.Cells) > 0:
+			f.Count++
+		}
+	}
+	if foundBareQuote {
+		f.hasBareQuotes = true
+		return errRecount
+	}
+	return nil
+}
+
+// records returns the head and all rows after it. It continues after an error, which comes with the line of its row.
+func (f *File) records() iter.Seq2[Row, error] {
+	return func(yield func(Row, error) bool) {
+		text, err := f.textFromHead()
+		if err != nil {
+			yield(Row{}, err)
+			return
+		}
+		limited := &rowLimit{text: text}
+		reader := csv.NewReader(limited)
+		reader.Comma, reader.FieldsPerRecord = f.Separator, -1
+		reader.LazyQuotes, reader.TrimLeadingSpace = f.hasBareQuotes, f.isPadded
+		for {
+			limited.read = 0
+			cells, err := reader.Read()
+			if errors.Is(err, io.EOF) {
+				return
+			}
+			line := 1
+			if mistake, ok := errors.AsType[*csv.ParseError](err); ok {
+				line = mistake.StartLine
+			} else if len(cells) > 0 {
+				line, _ = reader.FieldPos(0)
+			}
+			if !yield(Row{Line: f.HeadLine - 1 + line, Cells: cells}, err) {
+				return
+			}
+		}
+	}
+}
+
+func (f *File) textFromHead() (io.Reader, error) {
+	text, err := f.text()
+	if err != nil {
+		return nil, err
+	}
+	lines := bufio.NewReader(text)
+	for range f.HeadLine - 1 {
+		if _, err := lines.ReadString('\n'); err != nil {
+			return nil, err
+		}
+	}
+	return lines, nil
+}
+
+func explain(line int, err error) error {
+	switch {
+	case errors.Is(err, csv.ErrQuote):
+		return Refusal(fmt.Sprintf("Line %d has a cell that begins with a quotation mark and does not end with one. "+
+			"Correct that cell, or save the file again with a spreadsheet.", line))
+	case errors.Is(err, errLongRow):
+		return Refusal("A row of this file has more than 1 MB. A quotation mark may not be closed.")
+	}
+	return err
+}
+
+// rowLimit fails if more than maxRowBytes are read before its count is reset.
+type rowLimit struct {
+	text io.Reader
+	read int
+}
+
+func (l *rowLimit) Read(buffer []byte) (int, error) {
+	if l.read > maxRowBytes {
+		return 0, errLongRow
+	}
+	n, err := l.text.Read(buffer)
+	l.read += n
+	return n, err
+}
+
+// IsBlank reports whether a cell shows nothing.
+func IsBlank(cell string) bool {
+	return !strings.ContainsFunc(cell, func(r rune) bool { return unicode.IsGraphic(r) && !unicode.IsSpace(r) })
+}
+
+// filled returns the number of cells that are not blank.
+func filled(cells []string) int {
+	return len(slices.DeleteFunc(slices.Clone(cells), IsBlank))
+}
