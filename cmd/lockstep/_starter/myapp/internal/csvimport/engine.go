@@ -1,0 +1,167 @@
+package csvimport
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+
+	"example.com/myapp/internal/table"
+)
+
+const (
+	// batchTime ends a transaction that stores rows. On SQLite, all other writers wait for that long.
+	batchTime = 100 * time.Millisecond
+	// maxPause is the longest time for which imports leave SQLite to other writers after a transaction.
+	maxPause = 50 * time.Millisecond
+	// maxAttempts stops an import whose batch has failed for about an hour.
+	maxAttempts = 12
+)
+
+// ErrUnknownResource is the error of a Host for an import into a list that this build does not have.
+var ErrUnknownResource = errors.New("this build has no import for the list")
+
+// errOvertaken ends a job whose import has changed since the job read it, for example because its user has cancelled it.
+var errOvertaken = errors.New("the import has changed")
+
+// Step is the input of Job. The job does nothing unless the import is still at that step.
+type Step struct {
+	ImportID string `json:"import_id"`
+	Number   int    `json:"number"`
+}
+
+// Job performs one step of an import. Its function is Engine.Perform.
+var Job = actors.Job[Step]("csv_import")
+
+func init() {
+	Job.Timeout(10 * time.Minute) // Preparing reads all choices and the whole file
+}
+
+// Host is the application.
+type Host interface {
+	// Transact calls work in a transaction, with which the jobs that work enqueues commit. It can call work again after a conflict.
+	Transact(ctx context.Context, work func(context.Context, *sql.Tx) error) error
+	// Enqueue enqueues Job.
+	Enqueue(ctx context.Context, step Step) error
+	// Rows returns the table of an import. The error is actors.ErrUnauthorized if its user no longer has the right.
+	Rows(ctx context.Context, key Key) (table.Importer, error)
+}
+
+// Engine runs the imports of all lists. It is safe for concurrent use.
+type Engine struct {
+	db         *sql.DB
+	isPostgres bool
+	host       Host
+	turn       chan struct{} // on SQLite, it is full while an import writes or pauses
+}
+
+// New returns the engine of an application.
+func New(db *sql.DB, isPostgres bool, host Host) *Engine {
+	return &Engine{db: db, isPostgres: isPostgres, host: host, turn: make(chan struct{}, 1)}
+}
+
+// run is an import at one step, with its table.
+type run struct {
+	*Engine
+	imp    Import
+	rows   table.Importer
+	fields []table.ImportField
+}
+
+// Perform is the function of Job.
+func (e *Engine) Perform(ctx context.Context, job actors.JobCall[Step]) error {
+	imp, err := read(ctx, e.db, job.In.ImportID)
+	if err == nil && imp.Step == job.In.Number {
+		err = e.perform(ctx, imp, job.Attempt)
+	}
+	switch {
+	case err == nil, errors.Is(err, errOvertaken), errors.Is(err, sql.ErrNoRows) && imp.ID == "":
+		return nil
+	case errors.Is(err, ErrUnknownResource): // during a deploy, another process may have it
+		return actors.RetryAfter(5*time.Second, fmt.Errorf("import into %s: %w", imp.Resource, err))
+	}
+	return fmt.Errorf("import into %s, while %s: %w", imp.Resource, imp.State, err)
+}
+
+func (e *Engine) perform(ctx context.Context, imp Import, attempt int) error {
+	if !imp.State.IsRunning() {
+		return e.discard(ctx, imp)
+	}
+	rows, err := e.host.Rows(ctx, imp.Key)
+	if errors.Is(err, actors.ErrUnauthorized) || attempt > maxAttempts {
+		return e.moveTo(ctx, imp, Stopped)
+	}
+	if err != nil {
+		return err
+	}
+	r := run{Engine: e, imp: imp, rows: rows, fields: rows.Fields()}
+	switch imp.State {
+	case Preparing:
+		return r.prepare(ctx)
+	case Checking:
+		return r.checkBatch(ctx)
+	case Storing:
+		return r.storeBatch(ctx)
+	}
+	return r.linkBatch(ctx)
+}
+
+func (e *Engine) moveTo(ctx context.Context, imp Import, state State) error {
+	return e.writeAtStep(ctx, imp, func(ctx context.Context, tx *sql.Tx) error {
+		return e.advance(ctx, tx, imp.in(state))
+	})
+}
+
+// in returns the import at the start of a state.
+func (imp Import) in(state State) Import {
+	imp.State, imp.Position = state, 0
+	return imp
+}
+
+// advance stores a changed import as its next step, and enqueues the job for that step. The transaction must have locked the import.
+func (e *Engine) advance(ctx context.Context, tx *sql.Tx, imp Import) error {
+	imp.Step++
+	if err := update(ctx, tx, imp); err != nil || imp.State.IsWaiting() {
+		return err
+	}
+	return e.host.Enqueue(ctx, Step{ImportID: imp.ID, Number: imp.Step})
+}
+
+// writeAtStep calls work in a transaction that has locked the import. It returns errOvertaken if the import is at another step by then.
+func (e *Engine) writeAtStep(ctx context.Context, imp Import, work func(context.Context, *sql.Tx) error) error {
+	return e.write(ctx, func(ctx context.Context, tx *sql.Tx) error {
+		result, err := tx.ExecContext(ctx, `UPDATE csv_imports SET step = step WHERE id = $1 AND step = $2`, imp.ID, imp.Step)
+		if err != nil {
+			return err
+		}
+		count, err := result.RowsAffected()
+		if err != nil {
+			return err
+		}
+		if count == 0 {
+			return errOvertaken
+		}
+		return work(ctx, tx)
+	})
+}
+
+// write calls work in a transaction. SQLite has one writer at a time, and a waiting connection only asks again now and then. So
+// imports take turns there, and leave a gap after each transaction.
+func (e *Engine) write(ctx context.Context, work func(context.Context, *sql.Tx) error) error {
+	if e.isPostgres {
+		return e.host.Transact(ctx, work)
+	}
+	select {
+	case e.turn <- struct{}{}:
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	defer func(start time.Time) {
+		time.Sleep(min(time.Since(start), maxPause))
+		<-e.turn
+	}(time.Now())
+	return e.host.Transact(ctx, work)
+}

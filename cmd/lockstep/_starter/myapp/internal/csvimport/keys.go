@@ -1,0 +1,98 @@
+package csvimport
+
+import (
+	"context"
+	"crypto/sha256"
+	"database/sql"
+	"encoding/base64"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"example.com/myapp/internal/table"
+)
+
+// valuesPerStatement limits the parameters of a statement, for which the driver of SQLite needs quadratic time.
+const valuesPerStatement = 150
+
+// keys are what an import remembers between its batches: ids of rows or lines of the file, by the digest of a text.
+type keys map[digest][]string
+
+// digest stands for a text of any length, so that it fits into an index.
+type digest string
+
+func digestOf(parts ...string) digest {
+	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
+	return digest(base64.RawURLEncoding.EncodeToString(sum[:16]))
+}
+
+// add keeps at most two targets, which is enough to know that a text is ambiguous.
+func (k keys) add(d digest, target string) {
+	if len(k[d]) < 2 && !slices.Contains(k[d], target) {
+		k[d] = append(k[d], target)
+	}
+}
+
+func (r run) saveKeys(ctx context.Context, tx *sql.Tx, k keys) error {
+	var values [][]any
+	for _, d := range slices.Sorted(maps.Keys(k)) {
+		for _, target := range k[d] {
+			values = append(values, []any{r.imp.ID, string(d), target})
+		}
+	}
+	return insertAll(ctx, tx, "csv_import_keys (import_id, digest, target)", values)
+}
+
+func (r run) readKeys(ctx context.Context, digests []digest) (keys, error) {
+	type stored struct {
+		Digest digest `db:"digest"`
+		First  string `db:"first"`
+		Last   string `db:"last"`
+	}
+	found := keys{}
+	for some := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(digests))), valuesPerStatement) {
+		args := []any{r.imp.ID}
+		for _, d := range some {
+			args = append(args, string(d))
+		}
+		rows, err := table.ReadAll[stored](ctx, r.db, `
+			SELECT digest, min(target) AS first, max(target) AS last FROM csv_import_keys
+			WHERE import_id = $1 AND digest IN `+parameters(2, len(some))+` GROUP BY digest`, args...)
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range rows {
+			found.add(row.Digest, row.First)
+			found.add(row.Digest, row.Last)
+		}
+	}
+	return found, nil
+}
+
+// insertAll adds rows to a table with its list of columns. It leaves out those that the table has.
+func insertAll(ctx context.Context, tx *sql.Tx, into string, rows [][]any) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	for some := range slices.Chunk(rows, valuesPerStatement/len(rows[0])) {
+		var lists []string
+		var args []any
+		for _, row := range some {
+			lists, args = append(lists, parameters(len(args)+1, len(row))), append(args, row...)
+		}
+		if _, err := tx.ExecContext(ctx, "INSERT INTO "+into+" VALUES "+strings.Join(lists, ", ")+" ON CONFLICT DO NOTHING", args...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// parameters returns a list like ($2, $3, $4).
+func parameters(first, count int) string {
+	names := make([]string, count)
+	for i := range names {
+		names[i] = "$" + strconv.Itoa(first+i)
+	}
+	return "(" + strings.Join(names, ", ") + ")"
+}

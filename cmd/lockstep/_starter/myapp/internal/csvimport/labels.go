@@ -1,0 +1,158 @@
+package csvimport
+
+import (
+	"context"
+	"database/sql"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"example.com/myapp/internal/csvfile"
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
+)
+
+// keysPerCommit is the number of labels that prepare stores in one transaction.
+const keysPerCommit = 1000
+
+// namesake matches the label of a member whose name another member has too.
+var namesake = regexp.MustCompile(`^(.+) \(\S+@\S+\)$`)
+
+// label is the digests of a label as it is written, and without its case. A row that fits the first is preferred.
+type label [2]digest
+
+// labelOf returns the digests for a stored row to which a field can refer.
+func labelOf(field, title string) label {
+	return label{digestOf("label", field, value.Line(title)), digestOf("caseless label", field, caseless(title))}
+}
+
+// labelInFile returns the digests for a row of the file.
+func labelInFile(title string) label {
+	return labelOf("", title)
+}
+
+func (k keys) addLabel(l label, target string) {
+	k.add(l[0], target)
+	k.add(l[1], target)
+}
+
+func (k keys) find(l label) []string {
+	if targets := k[l[0]]; targets != nil {
+		return targets
+	}
+	return k[l[1]]
+}
+
+// prepare forgets an earlier check, and looks up all labels of the file. It reads the choices of each reference once, because a search
+// for each label would read them as often as the file has rows. A repeat starts again.
+func (r run) prepare(ctx context.Context) error {
+	if err := r.deleteAll(ctx, r.imp, keyTable, problemTable); err != nil {
+		return err
+	}
+	if references := r.references(); len(references) > 0 {
+		offered, err := r.readChoices(ctx, references)
+		if err != nil {
+			return err
+		}
+		if err := r.saveUsedLabels(ctx, references, offered); err != nil {
+			return err
+		}
+	}
+	return r.moveTo(ctx, r.imp, Checking)
+}
+
+// references returns those that have a column.
+func (r run) references() []table.ImportField {
+	return slices.DeleteFunc(slices.Clone(r.fields), func(f table.ImportField) bool {
+		return !f.IsReference || !slices.Contains(r.imp.Fields, f.Name)
+	})
+}
+
+func (r run) readChoices(ctx context.Context, references []table.ImportField) (keys, error) {
+	tx, err := r.db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = tx.Rollback() }() // it has written nothing
+	offered, namesakes := keys{}, keys{}
+	for _, f := range references {
+		choices, err := r.rows.Choices(ctx, tx, f.Name, "")
+		if err != nil {
+			return nil, err
+		}
+		for _, choice := range choices {
+			offered.addLabel(labelOf(f.Name, choice.Label), choice.ID)
+			if parts := namesake.FindStringSubmatch(choice.Label); parts != nil {
+				namesakes.addLabel(labelOf(f.Name, parts[1]), choice.ID)
+			}
+		}
+	}
+	for name, ids := range namesakes {
+		if len(ids) > 1 && offered[name] == nil { // the name alone is ambiguous, and not unknown
+			offered[name] = ids
+		}
+	}
+	return offered, nil
+}
+
+// saveUsedLabels stores those of the offered labels that the file has. If rows can refer to rows of the file, it also stores their titles.
+func (r run) saveUsedLabels(ctx context.Context, references []table.ImportField, offered keys) error {
+	refersToFile := slices.ContainsFunc(references, func(f table.ImportField) bool { return f.RefersToOwnTable })
+	used := keys{}
+	for position := 0; position < r.imp.Rows; {
+		p, err := r.readPiece(ctx, position)
+		if err != nil {
+			return err
+		}
+		position += len(p.rows)
+		for _, row := range p.rows {
+			for _, d := range r.labelsOf(row, references) {
+				if ids := offered[d]; ids != nil {
+					used[d] = ids
+					delete(offered, d)
+				}
+			}
+			if title := r.titleOf(row); refersToFile && title != "" {
+				used.addLabel(labelInFile(title), strconv.Itoa(row.Line))
+			}
+		}
+		if len(used) >= keysPerCommit || position == r.imp.Rows {
+			if err := r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error { return r.saveKeys(ctx, tx, used) }); err != nil {
+				return err
+			}
+			clear(used)
+		}
+	}
+	return nil
+}
+
+// labelsOf returns the digests under which the references of a row can be found.
+func (r run) labelsOf(row csvfile.Row, references []table.ImportField) []digest {
+	var digests []digest
+	for _, f := range references {
+		if title := r.labelIn(row, f); title != "" {
+			stored, inFile := labelOf(f.Name, title), labelInFile(title)
+			digests = append(digests, stored[:]...)
+			if f.RefersToOwnTable {
+				digests = append(digests, inFile[:]...)
+			}
+		}
+	}
+	return digests
+}
+
+// labelIn returns a field's cell as a combobox would show it, or "" if it is empty.
+func (r run) labelIn(row csvfile.Row, f table.ImportField) string {
+	if text := r.imp.textOf(row, f); text != "" {
+		return f.Title(text)
+	}
+	return ""
+}
+
+// titleOf returns the label that a row of the file will have, or "".
+func (r run) titleOf(row csvfile.Row) string {
+	if i := slices.IndexFunc(r.fields, func(f table.ImportField) bool { return f.IsTitle }); i >= 0 {
+		return r.labelIn(row, r.fields[i])
+	}
+	return ""
+}

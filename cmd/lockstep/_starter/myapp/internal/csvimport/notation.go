@@ -1,0 +1,193 @@
+package csvimport
+
+// A form reads 1,200 in the language of its page, and refuses 03/04/2027. A file can come from any country. So the functions of this file
+// rewrite such cells in the notation of their column, into texts that mean the same in all languages.
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/text/width"
+
+	"example.com/myapp/internal/value"
+)
+
+// Notation says how a column writes dates or numbers. It is "" if that is not known.
+type Notation string
+
+// The notations.
+const (
+	DayFirst     Notation = "day"
+	MonthFirst   Notation = "month"
+	DecimalPoint Notation = "."
+	DecimalComma Notation = ","
+)
+
+// Clues are what all cells of a column show of their notation.
+type Clues struct {
+	Seen    []Notation `json:"seen,omitempty"`    // of the cells that can be read in only one way
+	Unclear []string   `json:"unclear,omitempty"` // examples of the others
+}
+
+func (c *Clues) see(n Notation) {
+	if !slices.Contains(c.Seen, n) {
+		c.Seen = append(c.Seen, n)
+	}
+}
+
+// needsAnswer reports whether the column has unclear cells, and no others that agree on a notation.
+func (c Clues) needsAnswer() bool {
+	return len(c.Unclear) > 0 && len(c.Seen) != 1
+}
+
+// or returns the notation on which the cells agree, or else the user's answer.
+func (c Clues) or(answer Notation) Notation {
+	if len(c.Seen) == 1 {
+		return c.Seen[0]
+	}
+	return answer
+}
+
+// narrow returns a cell with ordinary spaces, and without full-width digits and marks.
+func narrow(cell string) string {
+	return value.Line(width.Fold.String(cell))
+}
+
+var (
+	// numberParts matches a number with a sign, a currency or other words around it.
+	numberParts = regexp.MustCompile(`^(\P{Nd}*)(\p{Nd}(?:[\p{Nd}.,'’ ]*\p{Nd})?)(\P{Nd}*)$`)
+	// unclearNumber matches 1,200 and 1.200.
+	unclearNumber = regexp.MustCompile(`^[^\P{Nd}0]\p{Nd}{0,2}([.,])\p{Nd}{3}$`)
+	withPoint     = regexp.MustCompile(`^(?:(?:\d+|\d{1,3}(?:[,'’ ]\d{2,3})+)\.\d+|\d{1,3}(?:,\d{2,3})+,\d{3})$`)
+	withComma     = regexp.MustCompile(`^(?:(?:\d+|\d{1,3}(?:[.'’ ]\d{2,3})+),\d+|\d{1,3}(?:\.\d{3}){2,})$`)
+)
+
+// observeNumber keeps one unclear example for each mark.
+func (c *Clues) observeNumber(cell string) {
+	parts := numberParts.FindStringSubmatch(cell)
+	if parts == nil {
+		return
+	}
+	switch number, unclear := parts[2], unclearNumber.FindStringSubmatch(parts[2]); {
+	case unclear != nil:
+		if !slices.ContainsFunc(c.Unclear, func(example string) bool { return strings.Contains(example, unclear[1]) }) {
+			c.Unclear = append(c.Unclear, number)
+		}
+	case withPoint.MatchString(number):
+		c.see(DecimalPoint)
+	case withComma.MatchString(number):
+		c.see(DecimalComma)
+	}
+}
+
+// clearNumber turns 1,200 into 1200, or into 1,2000 if the comma begins the decimals.
+func clearNumber(cell string, n Notation) string {
+	parts := numberParts.FindStringSubmatch(cell)
+	if parts == nil {
+		return cell
+	}
+	switch unclear := unclearNumber.FindStringSubmatch(parts[2]); {
+	case unclear == nil:
+		return cell
+	case unclear[1] == string(n):
+		return parts[1] + parts[2] + "0" + parts[3]
+	default:
+		return parts[1] + strings.Replace(parts[2], unclear[1], "", 1) + parts[3]
+	}
+}
+
+// The last two groups of each expression are the year and what follows it, such as a time.
+var (
+	yearLast      = regexp.MustCompile(`^(\d\d?)([-/.]) ?(\d\d?)[-/.] ?(\d{4})\.?(\D.*|)$`)
+	dayBeforeName = regexp.MustCompile(`(?i)^(?:\pL+\.?,? )?(\d\d?)(?:st|nd|rd|th)?[-./ ]+(\pL+)[-./, ]+(\d{4})(\D.*|)$`)
+	dayAfterName  = regexp.MustCompile(`(?i)^(?:\pL+\.?,? )?(\pL+)[-./ ]+(\d\d?)(?:st|nd|rd|th)?[-./, ]+(\d{4})(\D.*|)$`)
+	withoutDashes = regexp.MustCompile(`^((?:19|20)\d\d)(\d\d)(\d\d)$`)
+)
+
+func (c *Clues) observeDate(cell string) {
+	parts := yearLast.FindStringSubmatch(cell)
+	if parts == nil {
+		return
+	}
+	first, second := whole(parts[1]), whole(parts[3])
+	switch {
+	case first > 12 && second > 12, first > 31, second > 31:
+	case first > 12:
+		c.see(DayFirst)
+	case second > 12:
+		c.see(MonthFirst)
+	case first != second:
+		if c.Unclear == nil {
+			c.Unclear = []string{strings.TrimSuffix(cell, parts[5])}
+		}
+		if parts[2] == "." { // forms read 4.3.2027 in this way too
+			c.see(DayFirst)
+		}
+	}
+}
+
+// clearDate turns 03/04/2027, 4 Mar 2027 and 20270304 into the form 2027-03-04. It returns any other cell as it is.
+func clearDate(cell string, n Notation) string {
+	if parts := yearLast.FindStringSubmatch(cell); parts != nil {
+		day, month := whole(parts[1]), whole(parts[3])
+		if month > 12 || day <= 12 && n == MonthFirst {
+			day, month = month, day
+		}
+		return isoDate(parts[4], month, day) + parts[5]
+	}
+	if parts := dayBeforeName.FindStringSubmatch(cell); parts != nil && monthOf(parts[2]) > 0 {
+		return isoDate(parts[3], monthOf(parts[2]), whole(parts[1])) + parts[4]
+	}
+	if parts := dayAfterName.FindStringSubmatch(cell); parts != nil && monthOf(parts[1]) > 0 {
+		return isoDate(parts[3], monthOf(parts[1]), whole(parts[2])) + parts[4]
+	}
+	return withoutDashes.ReplaceAllString(cell, "$1-$2-$3")
+}
+
+func isoDate(year string, month, day int) string {
+	return fmt.Sprintf("%s-%02d-%02d", year, month, day)
+}
+
+// monthOf returns the number of a month's name in ui.Language or in English, or 0.
+func monthOf(name string) int {
+	for i, local := range value.MonthNames() {
+		if strings.EqualFold(strings.TrimSuffix(local, "."), name) {
+			return i%12 + 1
+		}
+	}
+	for month := time.January; month <= time.December; month++ {
+		if len(name) >= 3 && strings.HasPrefix(strings.ToLower(month.String()), strings.ToLower(name)) {
+			return int(month)
+		}
+	}
+	return 0
+}
+
+func whole(digits string) int {
+	n, _ := strconv.Atoi(digits) // an expression has matched them
+	return n
+}
+
+// Readings returns the two meanings of an unclear example for people: with the day first and the month first, or with a decimal point
+// and a decimal comma.
+func Readings(example string) map[Notation]string {
+	if yearLast.MatchString(example) {
+		return map[Notation]string{DayFirst: longDate(clearDate(example, DayFirst)), MonthFirst: longDate(clearDate(example, MonthFirst))}
+	}
+	digits, decimals, _ := strings.Cut(strings.Replace(example, ",", ".", 1), ".")
+	readings := map[Notation]string{DecimalPoint: digits + decimals, DecimalComma: digits + decimals}
+	readings[Notation(example[len(digits):len(digits)+1])] = "about " + digits + ", with decimals"
+	return readings
+}
+
+func longDate(iso string) string {
+	day, err := time.Parse(time.DateOnly, iso)
+	if err != nil {
+		return iso
+	}
+	return day.Format("2 January 2006")
+}

@@ -1,0 +1,79 @@
+package csvimport
+
+import (
+	"context"
+	"database/sql"
+	"slices"
+
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/ui"
+)
+
+const (
+	maxRecent       = 20
+	problemsPerPage = 25
+)
+
+// Address is the parameter of ReadView.
+type Address struct {
+	Key
+	Page int `json:"page"` // of the problems
+}
+
+// View is what a page shows: one import, or the recent ones if the key has no ID.
+type View struct {
+	Recent []Import
+
+	Import
+	WasImported bool      // another import has stored rows of the same file in the same list
+	Listed      []Problem // one page of them
+	Pages       ui.Position
+}
+
+// ReadView is the function of a live query of the tables csv_imports and csv_import_problems.
+func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
+	if at.ID == "" {
+		const recent = `user_id = $1 AND resource = $2 AND scope = $3 AND state NOT IN ('uploading', 'expired') ORDER BY created DESC LIMIT $4`
+		v.Recent, err = readWhere(ctx, tx, recent, at.UserID, at.Resource, at.Scope, maxRecent)
+		return v, err
+	}
+	if v.Import, err = Find(ctx, tx, at.Key); err != nil || v.State.IsRunning() {
+		return v, err
+	}
+	const earlier = `
+		SELECT EXISTS (SELECT 1 FROM csv_imports WHERE digest = $1 AND resource = $2 AND scope = $3 AND id <> $4 AND (stored > 0 OR state = 'storing'))`
+	if err := tx.QueryRowContext(ctx, earlier, v.Digest, v.Resource, v.Scope, v.ID).Scan(&v.WasImported); err != nil || v.Problems == 0 {
+		return v, err
+	}
+	v.Pages = ui.Position{Number: min(max(at.Page, 1), (v.Problems-1)/problemsPerPage+1), PerPage: problemsPerPage, Total: v.Problems}
+	const page = selectProblems + `ORDER BY line, number LIMIT $2 OFFSET $3`
+	v.Listed, err = table.ReadAll[Problem](ctx, tx, page, v.ID, problemsPerPage, (v.Pages.Number-1)*problemsPerPage)
+	return v, err
+}
+
+// Remark returns what the user should know about the column at an index: why it is left out, or how its unclear cells are read.
+func (imp Import) Remark(index int, rows table.Importer) string {
+	h, column := headsOf(rows), imp.Columns[index]
+	isSame := func(name string) bool { return caseless(name) == caseless(column.Head) }
+	f, isMatched := findField(h.fields, imp.Fields[index])
+	switch {
+	case isMatched && f.Kind == table.ImportDate:
+		return column.Dates.remark()
+	case isMatched && f.Kind == table.ImportNumber:
+		return column.Numbers.remark()
+	case isMatched, column.Head == "":
+		return ""
+	case len(slices.DeleteFunc(slices.Clone(imp.Columns), func(c Column) bool { return !isSame(c.Head) })) > 1:
+		return "Another column has the same head."
+	case slices.ContainsFunc(h.exported, isSame) && !slices.ContainsFunc(h.fields, func(f table.ImportField) bool { return isSame(f.Label) }):
+		return "This column of the export cannot be imported."
+	}
+	return ""
+}
+
+func (c Clues) remark() string {
+	if len(c.Unclear) == 0 || c.needsAnswer() {
+		return ""
+	}
+	return c.Unclear[0] + " is read as " + Readings(c.Unclear[0])[c.Seen[0]] + "."
+}

@@ -1,0 +1,210 @@
+package table
+
+// An import must know before it writes which rows a unique index would refuse. The database computes the index's own expressions for
+// those rows, so the check also follows an index that you add or change.
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// rowsPerUniqueQuery limits the parameters of a statement, for which the driver of SQLite needs quadratic time.
+const rowsPerUniqueQuery = 50
+
+// These statements return each unique index of the table $1, with its keys in parentheses and then its condition.
+const (
+	sqliteImportIndexes = `
+		SELECT i.name, coalesce(s.sql, (SELECT '(' || group_concat(format('"%w"', name)) || ')' FROM pragma_index_info(i.name))) AS definition
+		FROM pragma_index_list($1) i LEFT JOIN sqlite_schema s ON s.name = i.name AND s.type = 'index'
+		WHERE i."unique" ORDER BY 1`
+	postgresImportIndexes = `
+		SELECT indexrelid::regclass::text AS name,
+			(SELECT '(' || string_agg(pg_get_indexdef(indexrelid, n, true), ',' ORDER BY n) || ')' FROM generate_series(1, indnkeyatts) n)
+			|| coalesce(' WHERE ' || pg_get_expr(indpred, indrelid), '') AS definition
+		FROM pg_index WHERE indrelid = to_regclass(quote_ident($1)) AND indisunique ORDER BY 1`
+)
+
+var (
+	// indexTokens matches a comment, a text, a quoted name, a word, or any other character.
+	indexTokens    = regexp.MustCompile("(?s)--[^\n]*|/\\*.*?\\*/|'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|`[^`]*`|[\\pL\\pN_$]+|.")
+	indexDirection = regexp.MustCompile(`(?i)\s+(?:asc|desc)\s*$`)
+)
+
+// UniqueValue is the entry that one row would have in a unique index.
+type UniqueValue struct {
+	Row     int    // the position among the given rows
+	Field   string // at which a problem belongs
+	Key     string // is equal for two rows that the index would not take together
+	IsTaken bool   // by a stored row
+}
+
+// importIndex is a unique index. Its keys and its condition are SQL that uses only the columns, and the column of the owner or the team.
+type importIndex struct {
+	name      string
+	keys      []string
+	condition string
+	columns   []column
+	field     string
+}
+
+func (im importer[T]) UniqueValues(ctx context.Context, db Querier, isPostgres bool, rows []ImportedRow) ([]UniqueValue, error) {
+	indexes, err := im.readIndexes(ctx, db, isPostgres)
+	if err != nil {
+		return nil, fmt.Errorf("read the indexes of %s: %w", im.rows.def.Name, err)
+	}
+	var values []UniqueValue
+	for _, index := range indexes {
+		var positions []int
+		for i, row := range rows {
+			if !slices.ContainsFunc(index.columns, func(c column) bool { return row.HasProblem(c.name) }) {
+				positions = append(positions, i)
+			}
+		}
+		for some := range slices.Chunk(positions, rowsPerUniqueQuery) {
+			err := forEach(ctx, db, im.uniqueQuery(index, rows, some), "", index.scan, func(v UniqueValue) { values = append(values, v) })
+			if err != nil {
+				return nil, fmt.Errorf("check the index %s: %w", index.name, err)
+			}
+		}
+	}
+	return values, nil
+}
+
+// readIndexes leaves out an index with a column that the database or Insert fills, such as the id.
+func (im importer[T]) readIndexes(ctx context.Context, db Querier, isPostgres bool) ([]importIndex, error) {
+	type definition struct {
+		Name string `db:"name"`
+		SQL  string `db:"definition"`
+	}
+	statement := sqliteImportIndexes
+	if isPostgres {
+		statement = postgresImportIndexes
+	}
+	definitions, err := ReadAll[definition](ctx, db, statement, im.rows.def.Name)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := im.readColumnNames(ctx, db, isPostgres)
+	if err != nil {
+		return nil, err
+	}
+	var indexes []importIndex
+	for _, d := range definitions {
+		if index, ok := im.withColumns(parseImportIndex(d.Name, d.SQL), stored); ok {
+			indexes = append(indexes, index)
+		}
+	}
+	return indexes, nil
+}
+
+func (im importer[T]) readColumnNames(ctx context.Context, db Querier, isPostgres bool) ([]string, error) {
+	type name struct {
+		Name string `db:"name"`
+	}
+	statement := `SELECT name FROM pragma_table_xinfo($1)`
+	if isPostgres {
+		statement = `SELECT attname AS name FROM pg_attribute WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0`
+	}
+	found, err := ReadAll[name](ctx, db, statement, im.rows.def.Name)
+	var names []string
+	for _, column := range found {
+		names = append(names, column.Name)
+	}
+	return names, err
+}
+
+// parseImportIndex reads what follows the first parenthesis of a definition.
+func parseImportIndex(name, definition string) importIndex {
+	index := importIndex{name: name, condition: "TRUE"}
+	tokens := indexTokens.FindAllString(definition, -1)
+	tokens = slices.DeleteFunc(tokens, func(token string) bool { return strings.HasPrefix(token, "--") || strings.HasPrefix(token, "/*") })
+	depth, start := 0, 0
+	for i, token := range tokens {
+		if depth == 1 && (token == "," || token == ")") {
+			index.keys = append(index.keys, indexDirection.ReplaceAllString(strings.Join(tokens[start:i], ""), ""))
+			start = i + 1
+		}
+		switch {
+		case token == "(":
+			if depth++; depth == 1 {
+				start = i + 1
+			}
+		case token == ")":
+			depth--
+		case depth == 0 && strings.EqualFold(token, "WHERE"):
+			index.condition = strings.Join(tokens[i+1:], "")
+			return index
+		}
+	}
+	return index
+}
+
+// withColumns adds the columns that an index names, and reports whether a row has the values of all of them. The field is that of the last key.
+func (im importer[T]) withColumns(index importIndex, stored []string) (importIndex, bool) {
+	written := slices.DeleteFunc(im.rows.written(), column.isFile)
+	for _, token := range indexTokens.FindAllString(index.condition+" "+strings.Join(index.keys, " "), -1) {
+		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`")) }
+		if !slices.ContainsFunc(stored, isNamed) || isNamed(strings.Trim(im.rows.scopeColumn, `"`)) {
+			continue
+		}
+		i := slices.IndexFunc(written, func(c column) bool { return isNamed(c.db) })
+		if i < 0 {
+			return index, false
+		}
+		index.field = written[i].name
+		if !slices.ContainsFunc(index.columns, func(c column) bool { return c.name == index.field }) {
+			index.columns = append(index.columns, written[i])
+		}
+	}
+	return index, index.field != ""
+}
+
+// uniqueQuery computes the keys of the rows at some positions, and looks for each in the table. A key with NULL equals no other.
+func (im importer[T]) uniqueQuery(index importIndex, rows []ImportedRow, positions []int) Query {
+	var q Query
+	var names []string
+	var scope []any
+	if im.rows.scopeColumn != "" {
+		names, scope = []string{im.rows.scopeColumn}, []any{im.rows.scope}
+	}
+	for _, c := range index.columns {
+		names = append(names, quote(c.db))
+	}
+	// The first SELECT has no rows. It gives the names and the types of the table's columns to the others.
+	table := quote(im.rows.def.Name)
+	candidates := "SELECT 0 AS imported_row, " + strings.Join(names, ", ") + " FROM " + table + " WHERE FALSE"
+	for _, position := range positions {
+		values := slices.Clone(scope)
+		for _, c := range index.columns {
+			values = append(values, c.argument(rows[position].row))
+		}
+		candidates += fmt.Sprintf(" UNION ALL SELECT %d, %s", position, strings.Trim(q.bindList(values), "()"))
+	}
+	var keys, equal, texts []string
+	for i, key := range index.keys {
+		name := fmt.Sprint("imported_key_", i)
+		keys, equal = append(keys, key+" AS "+name), append(equal, "("+key+") = "+name)
+		texts = append(texts, "CAST("+name+" AS text)")
+		q.Where(name + " IS NOT NULL")
+	}
+	q.Select = fmt.Sprintf("imported_row, (SELECT 1 FROM %s WHERE (%s) AND %s LIMIT 1) IS NOT NULL, %s",
+		table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
+	q.From = fmt.Sprintf("(SELECT imported_row, %s FROM (%s) AS %s WHERE %s) AS imported_keys", strings.Join(keys, ", "), candidates, table, index.condition)
+	return q
+}
+
+func (index importIndex) scan(rows *sql.Rows) (UniqueValue, error) {
+	v := UniqueValue{Field: index.field}
+	keys := make([]string, len(index.keys))
+	targets := []any{&v.Row, &v.IsTaken}
+	for i := range keys {
+		targets = append(targets, &keys[i])
+	}
+	err := rows.Scan(targets...)
+	v.Key = fmt.Sprintf("%s %q", index.name, keys)
+	return v, err
+}
