@@ -24,6 +24,7 @@ type feature struct {
 	middleware func(*app) func(http.Handler) http.Handler // for the pages of all features, and the connections of open pages
 	sidebar    templ.Component                            // stands above the menu
 	related    []relatedList                              // its lists on the pages of other tables' rows
+	csvImport  *csvImport                                 // of its list
 }
 
 // readers is the rule of a query for a right that depends only on the user.
