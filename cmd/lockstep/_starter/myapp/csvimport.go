@@ -93,7 +93,7 @@ func (c *csvImport) allow(ctx context.Context, key csvimport.Key) error {
 }
 
 func (c *csvImport) rule() actors.Rule {
-	return c.query.Readers(func(ctx context.Context, at csvimport.Address) error { return c.allow(ctx, at.Key) })
+	return c.query.Readers(func(ctx context.Context, at csvimport.Address) error { return c.allow(ctx, at.Key()) })
 }
 
 // csvImportHost implements csvimport.Host.

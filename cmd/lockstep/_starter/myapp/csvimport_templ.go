@@ -142,7 +142,7 @@ func (c *csvImport) uploadPage(imp csvimport.Import) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = c.live(csvimport.Address{Key: imp.Key}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = c.live(imp.At(1)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -250,7 +250,7 @@ func (c *csvImport) importPage(imp csvimport.Import, page int) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = c.live(csvimport.Address{Key: imp.Key, Page: page}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = c.live(imp.At(page)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -56,8 +56,8 @@ func (s State) IsRunning() bool {
 type Key struct {
 	Resource string `json:"resource"`
 	UserID   string `json:"user_id"`
-	Scope    string `json:"team_id"` // the owner or the team of the rows, or ""; forMembers needs this name
-	ID       string `json:"import_id"`
+	Scope    string `json:"scope"` // the owner or the team of the rows, or ""
+	ID       string `json:"id"`
 }
 
 // Import is one uploaded file. Stored and Skipped add up to at most Rows, and to Rows in the state Done.

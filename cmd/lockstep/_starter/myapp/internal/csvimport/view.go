@@ -14,10 +14,23 @@ const (
 	problemsPerPage = 25
 )
 
-// Address is the parameter of ReadView.
+// Address is the parameter of ReadView. It repeats the fields of Key, because the keys of a live query cannot be in an embedded struct.
 type Address struct {
-	Key
-	Page int `json:"page"` // of the problems
+	Resource string `json:"resource"`
+	UserID   string `json:"user_id"`
+	Scope    string `json:"team_id"` // forMembers needs this name
+	ID       string `json:"import_id"`
+	Page     int    `json:"page"` // of the problems
+}
+
+// At returns the address of a page of the import's problems.
+func (k Key) At(page int) Address {
+	return Address{Resource: k.Resource, UserID: k.UserID, Scope: k.Scope, ID: k.ID, Page: page}
+}
+
+// Key returns the import at the address.
+func (at Address) Key() Key {
+	return Key{Resource: at.Resource, UserID: at.UserID, Scope: at.Scope, ID: at.ID}
 }
 
 // View is what a page shows: one import, or the recent ones if the key has no ID.
@@ -37,7 +50,7 @@ func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
 		v.Recent, err = readWhere(ctx, tx, recent, at.UserID, at.Resource, at.Scope, maxRecent)
 		return v, err
 	}
-	if v.Import, err = Find(ctx, tx, at.Key); err != nil || v.State.IsRunning() {
+	if v.Import, err = Find(ctx, tx, at.Key()); err != nil || v.State.IsRunning() {
 		return v, err
 	}
 	const earlier = `
