@@ -38,7 +38,8 @@ type Format struct {
 	HasBOM    bool   `json:"has_bom"`
 	Separator rune   `json:"separator"` // OneColumn if the head has none
 	HeadLine  int    `json:"head_line"`
-	Titles    int    `json:"titles"` // the number of rows above the head that are not empty
+	LastLine  int    `json:"last_line"` // of the last row that is not empty
+	Titles    int    `json:"titles"`    // the number of rows above the head that are not empty
 }
 
 // Heads are the names of columns that the caller expects. They help to find the head and the separator.
@@ -105,7 +106,7 @@ func (f *File) count() error {
 		case row.Line == f.HeadLine:
 			f.Head = row.Cells
 		case filled(row.Cells) > 0:
-			f.Count++
+			f.Count, f.LastLine = f.Count+1, row.Line
 		}
 	}
 	if foundBareQuote {

@@ -3,6 +3,7 @@ package csvimport
 import (
 	"context"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +13,9 @@ import (
 	"example.com/myapp/internal/table"
 	"example.com/myapp/internal/ui"
 )
+
+// footerStart matches the first cell of a row of sums, and the line that ends a block of Markdown.
+var footerStart = regexp.MustCompile("(?i)^(?:(?:grand )?totals?|sum|summe|gesamt(?:ergebnis)?|```):?$")
 
 // entry is a row of the file with what it means.
 type entry struct {
@@ -78,6 +82,8 @@ func (r run) decodeRow(row csvfile.Row, labels keys) (e entry, err error) {
 		e.refuse("", "This row has more cells than the head. A cell that contains the separator needs quotation marks around it.")
 	} else if r.imp.repeatsHead(row) {
 		e.refuse("", "This row repeats the head.")
+	} else if r.imp.isFooter(row) {
+		e.refuse("", "This last row looks like a total or a footer. If it is a record, move it up in the file.")
 	}
 	return e, nil
 }
@@ -110,6 +116,16 @@ func listValues(values []string) string {
 		labels[i] = ui.LabelOf(v)
 	}
 	return strings.Join(labels, ", ")
+}
+
+// isFooter reports whether a row is the last one, and has only numbers after a word such as "Total". An export has no footer.
+func (imp Import) isFooter(row csvfile.Row) bool {
+	if row.Line != imp.Format.LastLine || imp.IsExport {
+		return false
+	}
+	cells := slices.DeleteFunc(slices.Clone(row.Cells), csvfile.IsBlank)
+	isText := func(cell string) bool { return !numberParts.MatchString(cell) }
+	return footerStart.MatchString(strings.TrimSpace(cells[0])) && !slices.ContainsFunc(cells[1:], isText)
 }
 
 // repeatsHead reports whether a row is the head of a second file that was appended. A single cell can equal its head by chance.

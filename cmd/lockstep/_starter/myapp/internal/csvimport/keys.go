@@ -53,18 +53,25 @@ func (r run) readKeys(ctx context.Context, digests []digest) (keys, error) {
 	found := keys{}
 	for some := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(digests))), valuesPerStatement) {
 		args := []any{r.imp.ID}
+		var wanted []string
 		for _, d := range some {
 			args = append(args, string(d))
+			wanted = append(wanted, parameters(len(args), 1))
 		}
+		// With IN, PostgreSQL would read all keys of the import for each batch, because its statistics do not know them yet.
 		rows, err := table.ReadAll[stored](ctx, r.db, `
-			SELECT digest, min(target) AS first, max(target) AS last FROM csv_import_keys
-			WHERE import_id = $1 AND digest IN `+parameters(2, len(some))+` GROUP BY digest`, args...)
+			SELECT column1 AS digest,
+				(SELECT min(target) FROM csv_import_keys WHERE import_id = $1 AND digest = column1) AS first,
+				(SELECT max(target) FROM csv_import_keys WHERE import_id = $1 AND digest = column1) AS last
+			FROM (VALUES `+strings.Join(wanted, ", ")+`) AS wanted`, args...)
 		if err != nil {
 			return nil, err
 		}
 		for _, row := range rows {
-			found.add(row.Digest, row.First)
-			found.add(row.Digest, row.Last)
+			if row.First != "" {
+				found.add(row.Digest, row.First)
+				found.add(row.Digest, row.Last)
+			}
 		}
 	}
 	return found, nil

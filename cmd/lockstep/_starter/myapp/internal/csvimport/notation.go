@@ -180,7 +180,7 @@ func Readings(example string) map[Notation]string {
 	}
 	digits, decimals, _ := strings.Cut(strings.Replace(example, ",", ".", 1), ".")
 	readings := map[Notation]string{DecimalPoint: digits + decimals, DecimalComma: digits + decimals}
-	readings[Notation(example[len(digits):len(digits)+1])] = "about " + digits + ", with decimals"
+	readings[Notation(example[len(digits):len(digits)+1])] = digits + " and " + decimals + " thousandths"
 	return readings
 }
 

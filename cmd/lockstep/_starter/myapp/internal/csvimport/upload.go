@@ -45,7 +45,7 @@ func (e *Engine) Upload(ctx context.Context, rows table.Importer, imp Import, co
 		return "", err
 	}
 	imp.Fields = heads.match(imp.Columns)
-	if isExport(file, rows) {
+	if imp.IsExport = isExport(file, rows); imp.IsExport {
 		imp.Numbers = imp.notationOfExport(heads.fields)
 	}
 	return imp.ID, e.moveTo(ctx, imp, imp.firstState(heads.fields))
