@@ -1,0 +1,212 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"encoding/csv"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"runtime/metrics"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/lockstep-go/lockstep/actors"
+
+	"example.com/generated/internal/csvimport"
+	"example.com/generated/internal/table"
+	"example.com/generated/internal/value"
+)
+
+// directHost runs the jobs of an import in the test's goroutine.
+type directHost struct {
+	csvImportHost
+	steps []csvimport.Step
+}
+
+func (h *directHost) Transact(ctx context.Context, work func(context.Context, *sql.Tx) error) error {
+	return h.a.db.transact(ctx, func(tx *sql.Tx) error { return work(ctx, tx) })
+}
+
+func (h *directHost) Enqueue(_ context.Context, step csvimport.Step) error {
+	h.steps = append(h.steps, step)
+	return nil
+}
+
+// importedSamples imports a file into the empty table without pages, and returns the rows, or why it has not imported all.
+func (s site) importedSamples(user, content string) string {
+	ctx, host := s.t.Context(), &directHost{csvImportHost: csvImportHost{s.app}}
+	engine, rows := csvimport.New(s.db.DB, isPostgres(s.config.databaseURL), host), sampleRows.Importer()
+	finish := func(key csvimport.Key) csvimport.Import {
+		for ; len(host.steps) > 0; host.steps = host.steps[1:] {
+			must(s.t, engine.Perform(ctx, actors.JobCall[csvimport.Step]{In: host.steps[0]}))
+		}
+		imp, err := csvimport.Find(ctx, s.db, key)
+		must(s.t, err)
+		return imp
+	}
+	s.exec(`DELETE FROM samples; DELETE FROM csv_imports`)
+	key := csvimport.Key{Resource: "samples", UserID: user}
+	var err error
+	if key.ID, err = engine.Upload(ctx, rows, csvimport.Import{Key: key}, strings.NewReader(content)); err != nil {
+		return "refused: " + err.Error()
+	}
+	imp := finish(key)
+	if imp.State == csvimport.Asking || imp.Skipped > 0 {
+		var problems strings.Builder
+		must(s.t, engine.WriteProblems(ctx, &problems, imp))
+		return fmt.Sprint("refused: ", imp.Lacks(rows.Fields()), &problems)
+	}
+	decision := csvimport.Decision{Choice: "import", Step: imp.Step}
+	for _, field := range imp.Fields {
+		decision.Columns = append(decision.Columns, csvimport.ColumnChoice{Field: field})
+	}
+	must(s.t, host.Transact(ctx, func(ctx context.Context, tx *sql.Tx) error {
+		_, err := engine.Decide(ctx, tx, rows, key, decision)
+		return err
+	}))
+	finish(key)
+	return s.exportedSamples()
+}
+
+func (s site) exportedSamples() string {
+	answer := httptest.NewRecorder()
+	sampleRows.CSV("samples.csv").Send(answer, httptest.NewRequest("GET", "/", nil), s.db, sampleRows.List(table.ListState{}), sampleRows.Scan)
+	return answer.Body.String()
+}
+
+// Outside of "make full", this test imports a fifth of its 180 variants.
+func TestVariantsOfAFileGiveTheSameRows(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	clean := "\uFEFFA,B,C,D,E,F,G,H\r\n\"Café “Zoë”, 5\"\" €\",1200,1.234,1234.50,Yes,2027-03-04 09:05:00,x,\r\n" +
+		"\"O'Hara; Öl\",-1234567,0.5,-3.00,No,2027-03-24 21:00:00,y,\"Café “Zoë”, 5\"\" €\"\r\n"
+	notations := map[string][2]string{
+		"plain":    {"1200|1.234|1234.5|true|2027-03-04T09:05|x", "-1234567|0.5|-3|false|2027-03-24 21:00|y"},
+		"American": {"1,200|1.234|$1,234.50|Y|3/4/2027 9:05 AM|X", "-1,234,567|0.50|($3.00)|N|3/24/2027 9:00 PM|Y"},
+		"European": {"1.200|1,234|1.234,50|WAHR|04/03/2027 09:05| x", "-1.234.567|0,5|-3,00|0|24/03/2027 21:00|y "},
+	}
+	encodings := map[string]encoding.Encoding{
+		"UTF-8": unicode.UTF8, "UTF-8 with BOM": unicode.UTF8BOM, "Windows-1252": charmap.Windows1252,
+		"UTF-16": unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "UTF-16BE": unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
+	}
+	count := 0
+	for notation, values := range notations {
+		for name, encoder := range encodings {
+			for _, separator := range ",;\t" {
+				for layout := range 4 {
+					if count++; (count+count/4)%5 != 0 && os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
+						continue
+					}
+					rows := [][]string{strings.Split("A B C D E F G H", " "),
+						strings.Split(`Café “Zoë”, 5" €|`+values[0]+"|", "|"), strings.Split(`O'Hara; Öl|`+values[1]+`|Café “Zoë”, 5" €`, "|")}
+					content, err := encoder.NewEncoder().String(saveVariant(t, rows, separator, layout))
+					must(t, err)
+					want(t, fmt.Sprintf("%s, %s, %q, layout %d", notation, name, separator, layout), s.importedSamples(s.idOfUser("ada"), content), clean)
+				}
+			}
+		}
+	}
+}
+
+// saveVariant changes the heads and the order of columns in odd layouts, and adds a title and empty rows in those from 2 on.
+func saveVariant(t *testing.T, rows [][]string, separator rune, layout int) string {
+	if layout%2 == 1 {
+		rows[0] = strings.Split("a|b |c*|D (USD)|e|f|g|h", "|")
+		for _, row := range rows {
+			slices.Reverse(row)
+		}
+	}
+	if layout >= 2 {
+		rows = [][]string{{"Samples, March; all"}, {"Exported", "2027-01-02"}, {}, rows[0], rows[1], make([]string, 8), rows[2], {}}
+	}
+	var file strings.Builder
+	writer := csv.NewWriter(&file)
+	writer.Comma = separator
+	must(t, writer.WriteAll(rows))
+	return strings.ReplaceAll(file.String(), "\n", []string{"\n", "\r\n", "\r\n", "\r"}[layout])
+}
+
+func TestRandomExportImportsToEqualRows(t *testing.T) {
+	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("LOCKSTEP_TEST_SEED"), "1"), 10, 64)
+	random := rand.New(rand.NewPCG(seed, 0))
+	words := strings.Fields(`' " , ; = + - @ 007 1,200 3/4 true é 中 ="1" #N/A Name 'Tis`)
+	s := openSite(t)
+	s.user("ada")
+	for round := range 6 {
+		s.exec(`DELETE FROM samples`)
+		must(t, s.db.transact(t.Context(), func(tx *sql.Tx) (err error) {
+			var previous string
+			for n := 0; n < 1+3*round*round && err == nil; n++ {
+				row := Sample{A: fmt.Sprint(words[random.IntN(len(words))], words[random.IntN(len(words))], " ", n), G: []string{"", "x"}[n%2]}
+				if random.IntN(3) > 0 {
+					row.B, row.C, row.D = new(random.Int64N(1e7)-5e6), new(float64(random.IntN(1e5))/1000), new(value.Money(random.IntN(1e6)-5e5))
+					row.E, row.F, row.HID = new(n%3 == 0), value.DateTime(time.Unix(random.Int64N(2e9), 0).UTC().Format(time.DateTime)), previous
+				}
+				previous, err = sampleRows.Insert(t.Context(), tx, row)
+			}
+			return err
+		}))
+		export := s.exportedSamples()
+		want(t, fmt.Sprint("seed ", seed), s.importedSamples(s.idOfUser("ada"), export), export)
+	}
+}
+
+func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	for _, file := range [][2]string{
+		{"/fees", "Amount\n1234.5\n3"}, {"/passes", "Fee\n\"$1,234.50\""},
+		{"/time-windows", "Submit,Done,Hours,User\n4 Mar 2027 9:05,x,1.5,ada"}, {"/visits", "Pass,Time window\n1234.50,2027-03-04 09:05"},
+		{"/categories", "Name\n'007"}, {"/products", "Name,Price,Stock,Status,Notes,Category\nTea,1,1,draft,\"  a\r\n\r\n=b\",007"},
+	} {
+		confirmCSV(uploadCSV(ada, file[0], file[1]))
+		export := s.download(ada, file[0]+".csv")
+		s.exec(`DELETE FROM ` + strings.ReplaceAll(file[0][1:], "-", "_"))
+		confirmCSV(uploadCSV(ada, file[0], export))
+		want(t, file[0], s.download(ada, file[0]+".csv"), export)
+	}
+	want(t, "notes", s.count("products WHERE notes = '  a\n\n=b'"), 1)
+}
+
+// TestTimeAndMemoryOfAnImport only measures, with LOCKSTEP_TEST_FULL=1. Meanwhile, another user saves a row ten times a second.
+func TestTimeAndMemoryOfAnImport(t *testing.T) {
+	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
+		return
+	}
+	for _, count := range []int{10_000, 100_000} {
+		t.Run(fmt.Sprint(count), func(t *testing.T) {
+			s := openSite(t)
+			ada, ben := s.user("ada"), s.user("ben")
+			page := uploadCSV(ada, "/contacts", numberedCSV("Email,Site,Level", "cNN@example.com,example.com/NN,low", count))
+			address := page.URL()
+			page.Close()
+			start, heap := time.Now(), []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+			var longestSave time.Duration
+			var peak uint64
+			for s.count("csv_imports WHERE state = 'done'") == 0 {
+				if s.count("csv_imports WHERE state = 'checked'") == 1 {
+					t.Log("checked after", time.Since(start))
+					ada.Load(address).Form("#import form").Press("#import-confirm")
+				}
+				before := time.Now()
+				want(t, "save", s.post(ben, "/categories", `{"name": "Tea"}`), http.StatusOK)
+				longestSave = max(longestSave, time.Since(before))
+				metrics.Read(heap)
+				peak = max(peak, heap[0].Value.Uint64())
+				time.Sleep(100 * time.Millisecond)
+			}
+			t.Logf("%d rows: %v, live heap %d MB, longest save %v", s.count("contacts"), time.Since(start), peak>>20, longestSave)
+		})
+	}
+}
