@@ -19,6 +19,10 @@ type Source struct {
 
 	TeamReads []string // is Reads for the tables that have the column team_id
 	inTeam    string   // the condition for the rows of a team, which is in Lookup.Owner
+
+	// A table that the application has not created has a column with its ids, and their type.
+	ID  string
+	Key Key
 }
 
 // Choices are the rows of a Source for a combobox.
@@ -110,6 +114,11 @@ func (s Source) owner(ctx context.Context) string {
 // query selects the id and the label of the rows that a lookup may find.
 func (s Source) query(lookup Lookup, order string) Query {
 	q := Query{Select: "id, " + s.Label, From: s.Table, id: "id", order: " ORDER BY " + order + ", id"}
+	if s.Key != 0 {
+		q.id = quote(s.ID)
+		q.Select, q.From, q.order = "CAST("+q.id+" AS text), "+s.Label, quote(s.Table), " ORDER BY "+order+", "+quote(s.Table)+"."+q.id
+		q.Where(q.id + " IS NOT NULL")
+	}
 	if s.Owner != nil {
 		q.Where("owner = ?", lookup.Owner)
 	}
@@ -117,7 +126,7 @@ func (s Source) query(lookup Lookup, order string) Query {
 		q.Where(s.inTeam, lookup.Owner)
 	}
 	if lookup.ID != "" {
-		q.whereID(storableIDs([]string{lookup.ID}))
+		q.whereKey(s.Key, []string{lookup.ID})
 	}
 	return q
 }

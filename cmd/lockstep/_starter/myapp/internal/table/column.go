@@ -15,7 +15,7 @@ import (
 )
 
 // fieldtags are the words that Def explains.
-var fieldtags = []string{"title", "line", "text", "null", "read", "search", "sort", "export"}
+var fieldtags = []string{"title", "line", "text", "null", "read", "search", "sort", "export", "key", "once", "default", "utc", "padded", "real"}
 
 var columnName = regexp.MustCompile(`^[\pL_][\pL\d_]*$`)
 
@@ -27,6 +27,11 @@ type column struct {
 	words []string // of the tag fieldtag
 
 	isExpression, isText bool
+	isManaged            bool // it is the id, or the time of creation
+
+	// Only a table that the application has not created has these.
+	isLoose bool // it may hold a value of another type
+	key     Key  // of the id, or of the table to which the column refers
 }
 
 // columnsOf returns the columns of a struct, including those of the structs that it embeds.
@@ -55,6 +60,7 @@ func newColumn(field reflect.StructField) column {
 		words:        strings.Fields(strings.ReplaceAll(field.Tag.Get("fieldtag"), ",", " ")),
 		isExpression: !columnName.MatchString(db),
 		isText:       isText(field.Type),
+		isManaged:    db == "id" || db == "created",
 	}
 }
 
@@ -66,7 +72,7 @@ func (c column) checkTags(others []column) error {
 		return fmt.Errorf(`has the tags %s; write it like fieldtag:"line,search"`, c.field.Tag)
 	}
 	for _, other := range others {
-		if other.db == c.db || other.name == c.name && c.name != "-" {
+		if other.db == c.db && !other.is("key") || other.name == c.name && c.name != "-" {
 			return fmt.Errorf("has the same tag db or json as %s", other.field.Name)
 		}
 	}
@@ -92,7 +98,7 @@ func (c column) checkInput(def Def, lookups string) error {
 		return nil
 	case !c.isWritten():
 		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
-	case !hasChoices && c.isText && c.isComparedWithID(lookups):
+	case !hasChoices && c.isText && !c.isLoose && c.isComparedWithID(lookups):
 		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.name)
 	case isFloat && decimalMark != "." && c.field.Tag.Get("number") == "":
 		return fmt.Errorf(`needs the tag number:"local", so that it reads 1.200 as users of %s mean it`, ui.Language)
@@ -126,7 +132,7 @@ func (c column) is(word string) bool {
 
 // isWritten reports whether Insert and Update take the column's value from the row.
 func (c column) isWritten() bool {
-	return !c.isExpression && !c.is("read") && c.db != "id" && c.db != "created"
+	return !c.isExpression && !c.is("read") && !c.isManaged
 }
 
 // sql returns the column for a SELECT in which its table has an alias.
@@ -153,6 +159,11 @@ func (c column) argument(row any) any {
 	switch {
 	case c.is("null") && field.IsZero():
 		return nil
+	case c.key != 0:
+		key, _ := c.key.stored(field.String()) // checkReferences has found its row
+		return key
+	case c.is("utc") && !field.IsZero():
+		return field.String() + utcOffset
 	case c.isText:
 		return field.String()
 	}
@@ -168,13 +179,15 @@ func scanColumns[T any](rows *sql.Rows, columns []column) (T, error) {
 		targets[i] = c.in(&row).Addr().Interface()
 		if file, isFile := targets[i].(*actors.File); isFile {
 			targets[i] = fileScanner{file}
+		} else if c.isLoose {
+			targets[i] = looseField{c, c.in(&row)}
 		} else if c.isText {
 			targets[i] = &texts[i]
 		}
 	}
 	err := rows.Scan(targets...)
 	for i, c := range columns {
-		if c.isText {
+		if c.isText && !c.isLoose {
 			c.in(&row).SetString(texts[i].String)
 		}
 	}

@@ -57,12 +57,17 @@ func (v violation) log(attributes ...any) {
 // that column, stands at the column's field.
 func (l *layout[T]) explain(err error) error {
 	v := violationOf(err)
+	if err != nil && l.isExisting() {
+		if explained := l.explainExisting(v, err); explained != nil {
+			return explained
+		}
+	}
 	if v.kind == "" {
 		return err
 	}
 	for _, c := range l.written() {
-		if v.isUniqueIndex(l.def.Name, c.db) {
-			return actors.RejectField(c.name, "taken", "Another record already has this value.")
+		if v.isUniqueIndex(l.def.Name, c.db) && !l.isExisting() {
+			return errTaken(c.name)
 		}
 		if v.isForeignKey(l.def.Name, c.db) { // on PostgreSQL, another transaction can delete a row after checkReferences
 			return errNoChoice(c.name)
@@ -70,9 +75,17 @@ func (l *layout[T]) explain(err error) error {
 	}
 	v.log("table", l.def.Name)
 	if v.kind == check {
-		return actors.Reject("refused", "Nothing was changed, because the database does not allow these values.")
+		return errRefused()
 	}
 	return v.rejection(err)
+}
+
+func errTaken(field string) error {
+	return actors.RejectField(field, "taken", "Another record already has this value.")
+}
+
+func errRefused() error {
+	return actors.Reject("refused", "Nothing was changed, because the database does not allow these values.")
 }
 
 func (v violation) isForeignKey(table, column string) bool {

@@ -64,7 +64,7 @@ func (l *layout[T]) written() []column {
 
 // changed returns the written columns in which two rows differ.
 func (l *layout[T]) changed(a, b *T) []column {
-	return slices.DeleteFunc(l.written(), func(c column) bool { return !c.differs(a, b) })
+	return slices.DeleteFunc(l.written(), func(c column) bool { return c.is("once") || !c.differs(a, b) })
 }
 
 func (c column) differs(a, b any) bool {

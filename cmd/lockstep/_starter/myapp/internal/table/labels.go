@@ -61,7 +61,7 @@ func (s labels[L]) searchStored(ctx context.Context, tx *sql.Tx, q Query, lookup
 func (s labels[L]) searchShown(ctx context.Context, tx *sql.Tx, q Query, lookup Lookup) ([]views.Choice, error) {
 	var exact, found []views.Choice
 	matches, whole := matcher(lookup.Text), simplify(lookup.Text)
-	err := forEach(ctx, tx, q, "", scanLabeled[L], func(row labeled) {
+	err := forEach(ctx, tx, q, "", s.scanLabeled, func(row labeled) {
 		choice, ungrouped := row.choice(), value.Plain(row.label) // 12345 finds 12,345
 		switch {
 		case !matches(choice.Label + " " + ungrouped):
@@ -74,8 +74,8 @@ func (s labels[L]) searchShown(ctx context.Context, tx *sql.Tx, q Query, lookup 
 	return exactFirst(exact, found, lookup.Limit), err
 }
 
-func (labels[L]) scan(rows *sql.Rows) (views.Choice, error) {
-	row, err := scanLabeled[L](rows)
+func (s labels[L]) scan(rows *sql.Rows) (views.Choice, error) {
+	row, err := s.scanLabeled(rows)
 	return row.choice(), err
 }
 
@@ -85,11 +85,11 @@ type labeled struct {
 	label any
 }
 
-func scanLabeled[L any](rows *sql.Rows) (labeled, error) {
+func (s labels[L]) scanLabeled(rows *sql.Rows) (labeled, error) {
 	var id string
 	var label *L
 	err := rows.Scan(&id, &label)
-	return labeled{id, label}, err
+	return labeled{s.Key.idOf(id), label}, err
 }
 
 func (row labeled) choice() views.Choice {

@@ -33,12 +33,28 @@ import (
 //	export  the CSV has the column, under the tag label or else the name in JSON
 //
 // The column of an actors.File is "text REFERENCES stored_files", and has an index.
+//
+// A table that the application has not created has a Key in place of id and created. If the name of its column is no identifier, the
+// tag db has it in double quotes. Its fields can have these words too:
+//
+//	key      has the id of the row; one string field has it
+//	once     Update leaves the column as it is
+//	default  Insert leaves the column to the database if the field is empty
+//	utc      a value.DateTime is in UTC, and its column has a zone
+//	padded   the spaces at the end of a char(n) are not read
+//	real     the column is a float of 32 bits
 type Def struct {
 	Name, Alias string
 	Joins       string     // LEFT JOINs for the expressions
 	Enums       Enums      // are sorted in the order of their values
 	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
 	Lines       Lines      // are read and stored with their row
+
+	// These describe a table that the application has not created.
+	Key         Key
+	NewID       NewID
+	Fill        Fill
+	Constraints Constraints
 
 	isOfLines bool // a form sends the id
 }
@@ -88,6 +104,9 @@ func (l *layout[T]) readStruct() (err error) {
 	if l.columns, err = columnsOf[T](); err != nil {
 		return err
 	}
+	if l.isExisting() {
+		l.adaptToExisting()
+	}
 	if l.lines, err = linesFieldsOf[T](l.def); err != nil {
 		return err
 	}
@@ -107,9 +126,9 @@ func (l *layout[T]) readStruct() (err error) {
 		return fmt.Errorf("one field needs the fieldtag title, and %d have it", len(titles))
 	}
 	l.title = titles[0]
-	id := slices.IndexFunc(l.columns, func(c column) bool { return c.db == "id" && isText(c.field.Type) })
+	id := slices.IndexFunc(l.columns, func(c column) bool { return c.isManaged && (c.is("key") || c.db == "id") && c.isText })
 	if id < 0 {
-		return errors.New(`one string field needs the tag db:"id"`)
+		return errors.New(`one string field needs the tag db:"id", or the fieldtag key if the Def has a Key`)
 	}
 	l.id = l.columns[id]
 	for _, name := range slices.Concat(slices.Sorted(maps.Keys(l.def.Enums)), slices.Sorted(maps.Keys(l.def.References))) {

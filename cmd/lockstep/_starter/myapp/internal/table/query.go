@@ -51,8 +51,12 @@ func (q *Query) bindList(values []any) string {
 
 // whereID keeps the rows that have one of the ids.
 func (q *Query) whereID(ids []any) {
+	q.whereIDIn(q.bindList(ids))
+}
+
+func (q *Query) whereIDIn(list string) {
 	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // in this form, SQLite cannot prefer their index to that of the ids
-	q.Where(q.id + " IN " + q.bindList(ids))
+	q.Where(q.id + " IN " + list)
 }
 
 // where returns all conditions as one.

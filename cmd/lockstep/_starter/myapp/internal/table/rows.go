@@ -79,6 +79,9 @@ func (r Rows[T]) Read(ctx context.Context, db Querier, id string) (T, error) {
 // Lock reads a row, and makes other writers of it wait until the transaction ends. If there is no such row, the error gives the form the
 // status 404.
 func (r Rows[T]) Lock(ctx context.Context, tx *sql.Tx, id string) (none T, _ error) {
+	if r.isExisting() {
+		return r.lockExisting(ctx, tx, id)
+	}
 	count, err := r.Set(ctx, tx, []string{id}, `created = created`) // SQLite has no SELECT ... FOR UPDATE
 	if err != nil {
 		return none, err
@@ -109,6 +112,9 @@ type cell struct {
 
 // insert stores the columns of a row, and more cells.
 func (r Rows[T]) insert(ctx context.Context, tx *sql.Tx, row T, more ...cell) (string, error) {
+	if r.isExisting() {
+		return r.insertExisting(ctx, tx, row)
+	}
 	cells, err := r.cellsOf(ctx, tx, &row, r.written())
 	if err != nil {
 		return "", err
@@ -214,6 +220,9 @@ func (r Rows[T]) Delete(ctx context.Context, tx *sql.Tx, ids []string) (int64, e
 	}
 	q := r.among(ids)
 	count, err := write(ctx, tx, "DELETE FROM "+r.aliased()+" WHERE "+q.where(), q.args)
+	if count > 0 && r.isExisting() {
+		err = r.checkDeferredUse(ctx, tx, ids)
+	}
 	if violationOf(err).kind == foreignKey {
 		if _, err := tx.ExecContext(ctx, `ROLLBACK TO before_delete`); err != nil {
 			return 0, err
@@ -235,7 +244,7 @@ func (r Rows[T]) aliased() string {
 func (r Rows[T]) among(ids []string) Query {
 	q := r.Select()
 	q.id = r.id.sql(r.def.Alias)
-	q.whereID(storableIDs(ids))
+	q.whereKey(r.def.Key, ids)
 	return q
 }
 

@@ -14,7 +14,10 @@ import (
 func (l *layout[T]) orderBy(sort string) string {
 	name, isDescending := strings.CutPrefix(sort, "-")
 	if l.sorts[name] == "" {
-		return fmt.Sprintf(" ORDER BY %[1]s.created DESC, %[1]s.id DESC", l.def.Alias)
+		if l.def.Key == TextKey { // such a key does not tell which row is the newest
+			return " ORDER BY " + l.lastOrder("")
+		}
+		return " ORDER BY " + l.lastOrder(" DESC")
 	}
 	var direction, nulls string
 	if isDescending {
@@ -23,7 +26,15 @@ func (l *layout[T]) orderBy(sort string) string {
 	if c, _ := l.column(name); c.canBeEmpty() { // otherwise PostgreSQL needs no second index
 		nulls = " NULLS LAST"
 	}
-	return fmt.Sprintf(" ORDER BY %[1]s%[2]s%[3]s, %[4]s.created%[2]s, %[4]s.id%[2]s", l.sorts[name], direction, nulls, l.def.Alias)
+	return " ORDER BY " + l.sorts[name] + direction + nulls + ", " + l.lastOrder(direction)
+}
+
+// lastOrder returns the end of each order.
+func (l *layout[T]) lastOrder(direction string) string {
+	if l.isExisting() {
+		return l.id.sql(l.def.Alias) + direction
+	}
+	return fmt.Sprintf("%[1]s.created%[2]s, %[1]s.id%[2]s", l.def.Alias, direction)
 }
 
 // canBeEmpty is false for a number or a bool that is not a pointer.

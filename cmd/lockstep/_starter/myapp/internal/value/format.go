@@ -35,6 +35,11 @@ func Format(v any) string {
 		return ui.LocalNumber(digits)
 	case Money:
 		return ui.LocalAmount(v.shown())
+	case Decimal:
+		if v.IsMalformed() {
+			return string(v)
+		}
+		return ui.LocalNumber(string(v))
 	case Date:
 		return localCalendar.reformat(string(v), time.DateOnly, localCalendar.day)
 	case DateTime:
@@ -66,6 +71,8 @@ func Plain(column any) string {
 		return withDecimalMark(strconv.FormatFloat(v, 'f', -1, 64))
 	case Money:
 		return withDecimalMark(v.shown())
+	case Decimal:
+		return withDecimalMark(string(v))
 	default:
 		if named, ok := column.(fmt.Stringer); ok {
 			return named.String()

@@ -13,7 +13,7 @@ import (
 // and 2026-03-04 for Mar 4, 2026. It returns "" for any other text or type.
 func Unformat(text string, like any) string {
 	switch dereference(like).(type) {
-	case int, int64, float64:
+	case int, int64, float64, Decimal:
 		if number, ok := readNumber(text, ui.Language); ok {
 			return number
 		}

@@ -1,0 +1,34 @@
+package main
+
+import (
+	"database/sql"
+	"errors"
+	"io/fs"
+	"os"
+	"strings"
+	"testing"
+)
+
+// existingTables has the definitions that "lockstep generate --table" has written. No migration creates these tables.
+const existingTables = "testdata/tables.sql"
+
+// sqliteUUID stands for PostgreSQL's gen_random_uuid().
+const sqliteUUID = `printf('%08x-0000-4000-8000-%012x', random() & 0xffffffff, random() & 0xffffffffffff)`
+
+// withExistingTables creates the tables that the real database had before the first migration. It returns the address.
+func withExistingTables(t *testing.T, address string) string {
+	content, err := os.ReadFile(existingTables)
+	if errors.Is(err, fs.ErrNotExist) {
+		return address
+	}
+	must(t, err)
+	driver, script := "sqlite", "BEGIN;\n"+strings.ReplaceAll(string(content), "gen_random_uuid()", sqliteUUID)+"\nCOMMIT;"
+	if isPostgres(address) {
+		driver, script = "pgx", postgresLine.ReplaceAllString(string(content), "$1")
+	}
+	db, err := sql.Open(driver, address)
+	must(t, err)
+	_, err = db.ExecContext(t.Context(), script)
+	must(t, errors.Join(err, db.Close()))
+	return address
+}
