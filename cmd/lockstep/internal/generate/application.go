@@ -21,11 +21,13 @@ type application struct {
 	module   string
 	claims   map[claim]string  // the file that makes each
 	titles   map[string]string // the column that names the rows, by table
+	existing map[string]string // the table of each struct that --table has written
 	features featureList
 	sources  []file
 	pending  []file // those of teams, if this command adds them
 	// appliesLate is true if the application applies a migration whose number is lower than that of an applied one.
 	appliesLate bool
+	definitions []byte // the content of definitionsFile; nil if there is none
 }
 
 func readApplication(folder string) (*application, error) {
@@ -37,6 +39,10 @@ func readApplication(folder string) (*application, error) {
 		return nil, err
 	}
 	app := &application{folder: folder, module: modfile.ModulePath(goMod), claims: map[claim]string{}, titles: map[string]string{}}
+	app.existing = map[string]string{}
+	if app.definitions, err = os.ReadFile(filepath.Join(folder, definitionsFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, err
@@ -71,6 +77,7 @@ func (app *application) readSource(name string) error {
 		return err
 	}
 	maps.Copy(app.titles, titlesIn(parsed))
+	maps.Copy(app.existing, existingTablesIn(parsed))
 	for _, c := range claimsOf(parsed) {
 		app.claims[c] = name
 		if c == identifier("features") {

@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -17,6 +18,7 @@ type request struct {
 	singular name     // "" unless the flag is given
 	fields   []string // as typed
 	under    []name   // of references
+	table    string   // "" unless the table exists; fields then has the names of its columns
 	isActor  bool
 	hasPage  bool
 }
@@ -52,6 +54,12 @@ func parseArguments(args []string) (request, error) {
 	flags.BoolVar(&r.IsAdmin, "admin", false, "")
 	flags.BoolVar(&r.IsTeam, "team", false, "")
 	flags.BoolVar(&r.hasPage, "page", false, "")
+	flags.Func("table", "", func(typed string) error {
+		if r.table = typed; typed == "" || strings.HasPrefix(typed, "--") {
+			return errors.New("it needs the name of a table, as in --table Track")
+		}
+		return nil
+	})
 	flags.Func("under", "", func(typed string) error {
 		reference, err := parseName(typed)
 		r.under = append(r.under, reference)
@@ -76,6 +84,13 @@ func parseArguments(args []string) (request, error) {
 	switch {
 	case *isTeams:
 		return r, errors.New("there is no flag --teams: " + howToAddTeams)
+	case r.table != "" && r.isActor:
+		return r, errors.New("use either --table or --actor: an actor has no table")
+	case r.table != "" && (r.IsOwned() || r.IsTeam):
+		return r, errors.New("--table needs --shared or --admin: the rows of a table that exists belong to no user or team of this application")
+	case r.table != "" && lacksName:
+		return r, fmt.Errorf("name the screen in the plural, as in \"lockstep generate %s --table %s %s\"",
+			cmp.Or(textIf(r.IsAdmin, "--admin"), "--shared"), forShell(r.table), nameOf(r.table).plural())
 	case lacksName && r.IsTeam:
 		return r, errors.New("--team needs the name of what belongs to a team: " + howToAddTeams)
 	case lacksName:
@@ -86,7 +101,7 @@ func parseArguments(args []string) (request, error) {
 		return r, errors.New("use either --shared or --admin: admins share their data anyway")
 	case r.isActor && (len(words) > 1 || r.singular != "" || r.hasPage || r.under != nil):
 		return r, fmt.Errorf("--actor takes only a name: run \"%s --actor %s\", and add fields to the struct that it writes", command, words[0])
-	case !r.isActor && len(words) == 1:
+	case !r.isActor && r.table == "" && len(words) == 1:
 		return r, fmt.Errorf("name at least one field, as in \"%s %s name:string\"", command, words[0])
 	}
 	var err error

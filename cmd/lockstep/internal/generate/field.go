@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/catalog"
 )
 
 // uniqueWord ends a field whose value no two rows of an owner may share.
@@ -21,10 +23,11 @@ var (
 type field struct {
 	Name                 name
 	IsOptional, IsUnique bool
-	Values               []string    // of an enum
-	Target               target      // of a reference
-	Page                 *parentPage // of a reference that --under names
-	upload               *upload     // of a file
+	Values               []string     // of an enum
+	Target               target       // of a reference
+	Page                 *parentPage  // of a reference that --under names
+	upload               *upload      // of a file
+	stored               *storedField // of a table that exists
 	kind                 kind
 	of                   *resource
 }
@@ -96,7 +99,20 @@ func (f *field) Column() name {
 }
 
 // Qualified returns the column with the alias of its table.
-func (f *field) Qualified() string { return f.of.Alias() + "." + string(f.Column()) }
+func (f *field) Qualified() string {
+	if f.stored != nil {
+		return f.of.Alias() + "." + catalog.Quote(f.stored.column.Name)
+	}
+	return f.of.Alias() + "." + string(f.Column())
+}
+
+// Label returns what users read for the field.
+func (f *field) Label() string {
+	if f.stored != nil {
+		return f.stored.label
+	}
+	return f.Name.Label()
+}
 
 // Resource returns what the field belongs to.
 func (f *field) Resource() *resource { return f.of }

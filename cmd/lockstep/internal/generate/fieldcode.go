@@ -32,12 +32,12 @@ func (f *field) expand(piece string) string {
 		case "head": // "Category", "category"
 			return f.Head()
 		case "label": // "Category"
-			return strconv.Quote(f.Name.Label())
+			return strconv.Quote(f.Label())
 		case "input": // "Category", "category_id"
 			if f.of.parent != nil {
-				return fmt.Sprintf("%q, line.Name(%q)", f.Name.Label(), f.Column())
+				return fmt.Sprintf("%q, line.Name(%q)", f.Label(), f.Column())
 			}
-			return fmt.Sprintf("%q, %q", f.Name.Label(), f.Column())
+			return fmt.Sprintf("%q, %q", f.Label(), f.Column())
 		case "listedFile":
 			return f.fileAddress("f.Team")
 		case "editedFile":
@@ -86,7 +86,10 @@ func (f *field) code() code {
 
 // Declaration returns the field of the struct. A reference has a second one for the label of its row, and an optional file for its checkbox.
 func (f *field) Declaration() string {
-	label := fmt.Sprintf(" label:%q", f.Name.Label())
+	if f.stored != nil {
+		return f.storedDeclaration()
+	}
+	label := fmt.Sprintf(" label:%q", f.Label())
 	shown := textIf(f.fieldtags() != "", fmt.Sprintf("fieldtag:%q", f.fieldtags())) + textIf(f.Name.hasInitialism(), label)
 	if !f.IsReference() {
 		goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
@@ -118,13 +121,27 @@ func (f *field) fieldtags() string {
 // Check returns the arguments of Problems.Check that follow the field's name, or "".
 func (f *field) Check() string { return f.expand(f.code().check) }
 
+// Checks is Check for a field that can have several.
+func (f *field) Checks() []string {
+	switch {
+	case f.stored != nil:
+		return f.storedChecks()
+	case f.Check() == "":
+		return nil
+	}
+	return []string{f.Check()}
+}
+
 // Head returns the label and the sort of the field's column in the list.
 func (f *field) Head() string {
-	return fmt.Sprintf("%q, %q", f.Name.Label(), textIf(f.IsSorted(), string(f.Name)))
+	return fmt.Sprintf("%q, %q", f.Label(), textIf(f.IsSorted(), string(f.Name)))
 }
 
 // Cell returns the field's column in the list, or "".
 func (f *field) Cell() string {
+	if f.stored != nil && f.stored.isUnlisted {
+		return textIf(f.of.HasPage && f.code().cell != "", "if c.IsFacts {\n"+f.expand(f.code().cell)+"\n}")
+	}
 	if f.Page != nil {
 		link := f.of.inTeam("f.Team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "row.$Field")
 		return f.expand("if f.$Field == \"\" {\n@c.Link($head, table.Reference(row.$Field, row.$Name), " + link + ")\n}")
@@ -134,6 +151,9 @@ func (f *field) Cell() string {
 
 // Input returns the field's control in the dialog.
 func (f *field) Input() string {
+	if f.stored != nil {
+		return f.storedInput()
+	}
 	isFirst := f.of.parent == nil && f == f.of.Inputs()[0]
 	input := f.expand(f.code().input) + textIf(isFirst, ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
 	if f.Remover() != "" {

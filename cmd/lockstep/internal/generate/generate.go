@@ -5,7 +5,7 @@
 //
 // It reads the application's Go code and its migrations, without compiling or running either. It then renders the files of the folder
 // templates in memory, and compares what they declare and use with what the application has. Only then does it write.
-// The first command with --team also copies the files of teams (teams.go).
+// The first command with --team also copies the files of teams (teams.go). With --table, it also reads a database (existing.go).
 //
 // The generated code uses the starter's packages ui, table and value. docs/reference/generate.md describes the result.
 package generate
@@ -23,6 +23,8 @@ import (
 const usage = `usage:
   lockstep generate [FLAGS] PLURAL FIELD:TYPE…   adds a table with a live list, its forms and a test
   lockstep generate [FLAGS] --actor NAME         adds an actor with one message, a live page and a test
+  lockstep generate --shared --table TABLE PLURAL [COLUMN…]
+                                                 adds the list and the forms for a table that DATABASE_URL already has
 
 example:
   lockstep generate products name:string price:money status:enum:draft,active 'notes:text?' category:references
@@ -111,7 +113,7 @@ func (app *application) planFeature(today fs.FS, request request) (addition, err
 		return addition{}, err
 	}
 	list, err := app.features.with(added.feature)
-	added.changed = []file{list}
+	added.changed = append(added.changed, list)
 	return added, err
 }
 

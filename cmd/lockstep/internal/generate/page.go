@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -21,6 +22,13 @@ func (r *resource) placeUnder(app *application, typed name) error {
 	if i < 0 {
 		i = slices.IndexFunc(r.Fields, func(f *field) bool { return f.Target.Table == typed })
 	}
+	if i < 0 && r.Existing != nil {
+		var names []string
+		for _, f := range r.References() {
+			names = append(names, string(f.Name))
+		}
+		return fmt.Errorf("it must name a foreign key of %s, which has %s", r.TableName(), cmp.Or(strings.Join(names, ", "), "none"))
+	}
 	if i < 0 {
 		return fmt.Errorf("it must name a reference of the new resource: add the field %s:references", typed.singular())
 	}
@@ -32,8 +40,14 @@ func (r *resource) placeUnder(app *application, typed name) error {
 		return fmt.Errorf("the pages of %s are in no team, so they cannot show a team's %s: leave out this flag", table.Words(), r.Many.Words())
 	}
 	f.Page = app.pageOf(r.Route("/"+table.Dashed()), table)
-	if table == r.Many && r.HasPage {
+	if r.Existing != nil {
+		f.Page = app.pageOfExisting(f)
+	}
+	if table == r.TableName() && r.HasPage {
 		f.Page = &parentPage{r.One, r.Many}
+	}
+	if f.Page == nil && r.Existing != nil {
+		return fmt.Errorf("the rows of %s have no page with the id in %s: give that table a screen with --page first", table, f.stored.column.Name)
 	}
 	if f.Page == nil {
 		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page", table)

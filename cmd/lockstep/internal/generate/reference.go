@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/catalog"
 )
 
 // target is the table to which a field refers.
@@ -14,6 +16,8 @@ type target struct {
 	Alias string // in the resource's SELECT
 	Scope *scope
 	label columns // as schema.label returns it
+
+	existing *existingTarget // takes the place of label if the resource's table exists
 }
 
 // resolve completes the target of a reference. The schema includes the resource's own table.
@@ -77,6 +81,9 @@ func (f *field) StaysInTeam() bool {
 // must not read another owner's row, which the foreign key permits. The foreign key of a reference within a team includes the team.
 func (f *field) JoinCondition() string {
 	t := f.Target
+	if t.existing != nil {
+		return t.Alias + "." + catalog.Quote(t.ExistingID()) + " = " + f.Qualified()
+	}
 	return t.Alias + ".id = " + f.Qualified() + textIf(t.IsOwned(), sameOwner(t.Alias+".", f.of.Alias()+"."))
 }
 
@@ -99,6 +106,9 @@ type offer struct {
 // Offer returns the rows that the combobox of a reference offers.
 func (f *field) Offer() offer {
 	rows := f.Target.Table.Words()
+	if f.Target.existing != nil {
+		rows = "rows of " + string(f.Target.Table)
+	}
 	switch {
 	case f.IsMember():
 		return offer{"MemberChoicesOf", "each team its members", "their team's members"}
@@ -118,6 +128,9 @@ func (t target) shown() column { return t.label[len(t.label)-1] }
 
 // Label returns the SQL for the label of a row. The prefix is an alias with its dot, or "".
 func (t target) Label(prefix string) string {
+	if t.existing != nil {
+		return t.existing.label(prefix)
+	}
 	if next := t.label[0]; next.refersTo != "" {
 		inner := target{Table: name(next.refersTo), label: t.label[1:]}
 		outer := cmp.Or(prefix, string(t.Table)+".")
@@ -133,6 +146,9 @@ func (t target) Label(prefix string) string {
 
 // Reads returns the tables of the subqueries in Label.
 func (t target) Reads() []string {
+	if t.existing != nil {
+		return t.existing.reads()
+	}
 	var tables []string
 	for _, c := range t.label[:len(t.label)-1] {
 		tables = append(tables, c.refersTo)
@@ -150,6 +166,9 @@ func (f *field) TeamReads() []string {
 
 // LabelType returns the type of Label in Go.
 func (t target) LabelType() string {
+	if t.existing != nil {
+		return "string"
+	}
 	if t.shown().isEnum {
 		return "value.Enum"
 	}

@@ -24,8 +24,16 @@ var templates = template.Must(template.New("").Delims("<%", "%>").ParseFS(templa
 // renderCode returns the code of a feature from the three templates whose names begin with a prefix. What templ generates comes first,
 // because "make dev" would write that file as soon as it sees the template.
 func renderCode(prefix, stem string, data any) ([]file, error) {
+	return renderFiles(stem, data, prefix, prefix)
+}
+
+// renderFiles is renderCode with another prefix for the template of the test.
+func renderFiles(stem string, data any, prefix, testPrefix string) ([]file, error) {
 	var files []file
 	for _, ending := range []string{".templ", ".go", "_test.go"} {
+		if ending == "_test.go" {
+			prefix = testPrefix
+		}
 		var content bytes.Buffer
 		if err := templates.ExecuteTemplate(&content, prefix+ending+".txt", data); err != nil {
 			return nil, err

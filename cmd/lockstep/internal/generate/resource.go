@@ -15,7 +15,8 @@ type resource struct {
 	Fields    []*field
 	Lines     []*resource
 	HasPage   bool
-	tables    schema // of the application, with this table
+	Existing  *existingTable // nil if the resource has a migration
+	tables    schema         // of the application, with this table
 
 	// Only lines have these.
 	parent *resource
@@ -26,6 +27,9 @@ func planResource(app *application, request request) (addition, error) {
 	migrations, err := readMigrations(app.folder, app.pending...)
 	if err != nil {
 		return addition{}, err
+	}
+	if request.table != "" {
+		return planExisting(app, request, migrations)
 	}
 	for table, title := range app.titles {
 		migrations.tables[table].change(title, func(c *column) { c.isTitle = true })
@@ -82,6 +86,9 @@ func newResource(app *application, request request, tables schema) (*resource, e
 	if len(r.Inputs()) == 0 {
 		return nil, fmt.Errorf("files and lines cannot name a row of %s in its list: add a field like name:string", r.Many)
 	}
+	if err := app.checkNotExisting(r, fields); err != nil {
+		return nil, err
+	}
 	tables.apply(string(r.migration()))
 	if r.IsTeam {
 		tables.markTeams()
@@ -102,15 +109,25 @@ func newResource(app *application, request request, tables schema) (*resource, e
 	return r, nil
 }
 
-func (r *resource) checkNames() error {
+func (r *resource) checkPlural() error {
 	table := string(r.Many)
-	_, exists := r.tables[table]
 	isPlural := r.One != r.Many && validName.MatchString(string(r.One))
 	switch {
 	case !isPlural && r.Many.plural() != r.Many:
 		return fmt.Errorf("%q is not a plural: write %s, or name one row with --singular %[1]s_item", table, r.Many.plural())
 	case !isPlural:
 		return fmt.Errorf("one row needs another name than all %s: add a flag like --singular %[1]s_item", table)
+	}
+	return nil
+}
+
+func (r *resource) checkNames() error {
+	if err := r.checkPlural(); err != nil {
+		return err
+	}
+	table := string(r.Many)
+	_, exists := r.tables[table]
+	switch {
 	case isKeyword(table):
 		return fmt.Errorf("%q is a keyword of SQL: choose another name, such as app_%[1]s", table)
 	case slices.ContainsFunc(reservedPrefixes, func(prefix string) bool { return strings.HasPrefix(table+"_", prefix) }):
@@ -215,7 +232,7 @@ func (r *resource) Filters() []*field { return r.fieldsWhere((*field).IsFilter) 
 
 // Validated returns the fields for which decoding accepts more than the column should hold.
 func (r *resource) Validated() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.Check() != "" })
+	return r.fieldsWhere(func(f *field) bool { return len(f.Checks()) > 0 })
 }
 
 // Inputs returns the fields that the dialog has before its lines and files. Files come last, because the server does not read what
@@ -226,6 +243,9 @@ func (r *resource) Inputs() []*field {
 
 // Title returns the field whose cell opens a row.
 func (r *resource) Title() *field {
+	if r.Existing != nil {
+		return r.Existing.title
+	}
 	label := r.tables.label(string(r.Many))
 	i := slices.IndexFunc(r.Inputs(), func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
 	return r.Inputs()[max(i, 0)]
@@ -263,7 +283,7 @@ func (r *resource) Followed() []target { return r.tablesOf(r.AllReferences()) }
 func (r *resource) tablesOf(references []*field) []target {
 	var followed []target
 	for _, own := range r.withLines() {
-		followed = append(followed, target{Table: own.Many, Scope: r.Scope()})
+		followed = append(followed, target{Table: own.TableName(), Scope: r.Scope()})
 	}
 	for _, f := range references {
 		for _, table := range append([]string{string(f.Target.Table)}, f.Target.Reads()...) {

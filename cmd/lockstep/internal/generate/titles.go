@@ -34,6 +34,21 @@ func titlesIn(source *ast.File) map[string]string {
 	return byTable
 }
 
+// existingTablesIn returns the table of each struct whose table.Def has a Key.
+func existingTablesIn(source *ast.File) map[string]string {
+	tables := map[string]string{}
+	for node := range ast.Preorder(source) {
+		call, isCall := node.(*ast.CallExpr)
+		if !isCall {
+			continue
+		}
+		if found := tableConstructor.FindStringSubmatch(types.ExprString(call.Fun)); found != nil && valueIn(call, "Key") != nil {
+			tables[found[1]] = tableOf(call)
+		}
+	}
+	return tables
+}
+
 func titleOf(row *ast.TypeSpec) string {
 	for node := range ast.Preorder(row) {
 		if field, ok := node.(*ast.Field); ok && field.Tag != nil {
@@ -47,13 +62,16 @@ func titleOf(row *ast.TypeSpec) string {
 	return ""
 }
 
-func tableOf(call *ast.CallExpr) string {
+func tableOf(call *ast.CallExpr) string { return firstText([]ast.Expr{valueIn(call, "Name")}) }
+
+// valueIn returns the value of a field of the table.Def in a call, or nil.
+func valueIn(call *ast.CallExpr, field string) ast.Expr {
 	for node := range ast.Preorder(call) {
-		if pair, ok := node.(*ast.KeyValueExpr); ok && types.ExprString(pair.Key) == "Name" {
-			return firstText([]ast.Expr{pair.Value})
+		if pair, ok := node.(*ast.KeyValueExpr); ok && types.ExprString(pair.Key) == field {
+			return pair.Value
 		}
 	}
-	return ""
+	return nil
 }
 
 // label returns the column that names the rows of a table, in its own list and in references to it. If that column is a reference, the

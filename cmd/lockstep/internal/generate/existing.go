@@ -1,0 +1,379 @@
+package generate
+
+// With --table, a resource gets its fields from the catalog of a database, and has no migration. This file decides about the table,
+// existingfield.go about each column, existingname.go about names and labels, and existingsample.go writes what the tests need.
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/catalog"
+)
+
+// catalogTimeout limits the wait for a database that does not answer.
+const catalogTimeout = time.Minute
+
+// accountTables are those of the starter that say who may do what.
+var accountTables = slices.Concat([]string{"users", "sessions", "links", "browsers", "attempts", "stored_files"}, membershipTables)
+
+// existingTable is what a resource knows about a table that it has not created.
+type existingTable struct {
+	db    *catalog.Database
+	table *catalog.Table
+	key   *catalog.Column
+	title *field
+
+	NewID   string            // the constant of package table, or ""
+	Fill    map[string]string // SQL, by the name of a column
+	lacking []string          // the columns that a new row needs, and that nothing gives it
+	notes   []string
+}
+
+func planExisting(app *application, request request, migrations migrations) (addition, error) {
+	db, err := app.readCatalog(request.table)
+	if err != nil {
+		return addition{}, fmt.Errorf("open DATABASE_URL: %w", err)
+	}
+	if err := app.checkMigrationsFit(db, migrations); err != nil {
+		return addition{}, err
+	}
+	r := &resource{access: request.access, Module: app.module, Many: request.name, HasPage: request.hasPage, tables: migrations.tables}
+	r.One = cmp.Or(request.singular, r.Many.singular())
+	if err := r.checkPlural(); err != nil {
+		return addition{}, err
+	}
+	if err := r.adopt(db, request.table); err != nil {
+		return addition{}, err
+	}
+	if err := r.adoptColumns(request.fields); err != nil {
+		return addition{}, err
+	}
+	for _, reference := range request.under {
+		if err := r.placeUnder(app, reference); err != nil {
+			return addition{}, fmt.Errorf("--under %s: %w", reference, err)
+		}
+	}
+	files, err := renderFiles(r.Many.fileStem(), r, "resource", "existing")
+	if err != nil {
+		return addition{}, err
+	}
+	added := addition{files: files, feature: r.One.Local() + "Feature", path: r.Path(), notes: r.notesOnExisting()}
+	r.addDefinitions(&added, app.definitions)
+	return added, nil
+}
+
+// readCatalog opens the database that the application would open.
+func (app *application) readCatalog(table string) (*catalog.Database, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), catalogTimeout)
+	defer cancel()
+	return catalog.Read(ctx, cmp.Or(strings.TrimSpace(os.Getenv("DATABASE_URL")), filepath.Join(app.folder, "data", "app.db")), table)
+}
+
+// checkMigrationsFit returns an error if the application has not started on a database yet, and could not do so.
+func (app *application) checkMigrationsFit(db *catalog.Database, m migrations) error {
+	var taken []string
+	for _, table := range slices.Sorted(maps.Keys(m.tables)) {
+		if found := db.Table(table); found != nil && (!db.IsPostgres || found.Name == table) {
+			taken = append(taken, table)
+		}
+	}
+	hasStarted := db.Table("lockstep_row_changes") != nil && len(db.GooseVersions) > 0 && slices.Contains(taken, "attempts") == (m.tables["attempts"] != nil)
+	hasOwnVersions := slices.ContainsFunc(app.sources, func(f file) bool { return strings.Contains(string(f.content), "goose.WithTableName(") })
+	switch {
+	case hasStarted, hasOwnVersions && slices.Contains(taken, "attempts"):
+		return nil
+	case len(taken) > 0:
+		return fmt.Errorf("the application cannot start on this database, because its migrations create tables whose names are taken there: %s; "+
+			"give the application's tables other names, in the folder migrations and in its SQL", strings.Join(taken, ", "))
+	case len(db.GooseVersions) > 0 && !hasOwnVersions:
+		return fmt.Errorf("another program keeps its migrations in goose_db_version, so the application would skip its own with the same numbers: " +
+			`in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and use that name in its SELECT too`)
+	}
+	return nil
+}
+
+// adopt finds the table, and refuses it if no screen can serve it.
+func (r *resource) adopt(db *catalog.Database, typed string) error {
+	t := db.Table(typed)
+	if t == nil {
+		return errNoTable(db, typed)
+	}
+	key, private := t.Key(), scopeColumnOf(t)
+	switch {
+	case r.isReserved(t):
+		return fmt.Errorf("the table %s belongs to Lockstep, to goose or to the application's accounts and files, and a screen must not change it", t.Name)
+	case t.Other != "":
+		return fmt.Errorf("%s is %s: a screen needs a whole table, whose rows it can change and follow", t.Name, t.Other)
+	case !isUsableTable(t.Name):
+		return fmt.Errorf("a live query cannot follow the table %q: its name must have at most 63 bytes, and none of %s", t.Name, unusableInTable)
+	case private != "" && r.isMigrated(t):
+		return fmt.Errorf("the application keeps the rows of %s apart by their column %s, and this screen would show them all", t.Name, private)
+	case private != "" && r.IsShared:
+		return fmt.Errorf("the column %s says whose each row of %s is, and --shared would show all rows to everyone: use --admin", private, t.Name)
+	case key == nil && len(t.PrimaryKey) > 1:
+		return fmt.Errorf("the key of %s has several columns (%s), and a screen needs one that identifies a row: "+
+			"add a column that is UNIQUE and NOT NULL", t.Name, strings.Join(namesOf(t.PrimaryKey), ", "))
+	case key == nil:
+		return fmt.Errorf("%s has no primary key, so a screen could not tell its rows apart: add one, or a column that is UNIQUE and NOT NULL", t.Name)
+	case !key.CanBeKey() || key.Declared == "" || key.IsComputed:
+		return fmt.Errorf("the key %s of %s has the type %q, and a screen needs a stored integer, UUID or text", key.Name, t.Name, key.Declared)
+	case !isUsableColumn(key.Name):
+		return fmt.Errorf("the name of the key %q has one of %s, which the generated code cannot hold", key.Name, unusableInColumn)
+	case isSecret(key):
+		return fmt.Errorf("the key %s of %s looks like a secret, and the address of each row would show it", key.Name, t.Name)
+	}
+	r.Existing = &existingTable{db: db, table: t, key: key, Fill: map[string]string{}}
+	return nil
+}
+
+func errNoTable(db *catalog.Database, typed string) error {
+	var names []string
+	for _, t := range db.Tables {
+		if !hasReservedPrefix(t.Name) {
+			names = append(names, t.Name)
+		}
+	}
+	switch meant := closestName(typed, names); {
+	case meant != "":
+		return fmt.Errorf("the database has no table %q: write --table %s", typed, forShell(meant))
+	case strings.Contains(typed, ".") && db.IsPostgres:
+		return fmt.Errorf("the database has no table %q: leave out the schema, and put it into the search_path of DATABASE_URL", typed)
+	case len(names) == 0:
+		return fmt.Errorf("the database has no table %q, and no other: set DATABASE_URL to the one that has it", typed)
+	}
+	const limit = 30
+	return fmt.Errorf("the database has no table %q; it has %s%s", typed, strings.Join(names[:min(len(names), limit)], ", "), textIf(len(names) > limit, ", …"))
+}
+
+func hasReservedPrefix(table string) bool {
+	return slices.ContainsFunc(reservedPrefixes, func(prefix string) bool { return strings.HasPrefix(strings.ToLower(table), prefix) })
+}
+
+// isMigrated reports whether a migration of the application creates a table.
+func (r *resource) isMigrated(t *catalog.Table) bool { return r.tables[strings.ToLower(t.Name)] != nil }
+
+func (r *resource) isReserved(t *catalog.Table) bool {
+	return hasReservedPrefix(t.Name) || r.isMigrated(t) && slices.Contains(accountTables, strings.ToLower(t.Name))
+}
+
+// mayLabel reports whether all users of the resource may see the labels of a table's rows, and a live query can follow them.
+func (r *resource) mayLabel(referred *catalog.Column) bool {
+	t := referred.Table
+	isPrivate := scopeColumnOf(t) != "" && (r.IsShared || r.isMigrated(t))
+	return !isPrivate && !r.isReserved(t) && isUsableTable(t.Name) && isUsableColumn(referred.Name) && !isSecret(referred)
+}
+
+// scopeColumnOf returns the column that says to whom the rows of a table belong, or "".
+func scopeColumnOf(t *catalog.Table) string {
+	for _, c := range t.Columns {
+		if n := nameOf(c.Name); n == name(ownerScope.Column) || n == name(teamScope.Column) {
+			return c.Name
+		}
+	}
+	return ""
+}
+
+// adoptColumns gives the resource a field for each column that is named, or for all that a screen can show.
+func (r *resource) adoptColumns(named []string) error {
+	e := r.Existing
+	chosen, err := e.chooseColumns(named)
+	if err != nil {
+		return err
+	}
+	isKeyEntered := e.decideNewID()
+	if isKeyEntered && !slices.Contains(chosen, e.key) {
+		chosen = slices.Insert(chosen, 0, e.key)
+	}
+	for _, c := range chosen {
+		if reason := reasonToLeaveOut(c, len(named) > 0); reason != "" {
+			e.notef("%s is left out, because %s.", c.Name, reason)
+		} else if c != e.key || isKeyEntered || len(named) > 0 {
+			r.adoptColumn(c, c == e.key && !isKeyEntered)
+		}
+	}
+	r.chooseTitle()
+	r.chooseListed()
+	for _, c := range e.table.Columns {
+		isEntered := slices.ContainsFunc(r.Fields, func(f *field) bool { return f.stored.column == c && !f.stored.isReadOnly })
+		if c.IsNotNull && !c.HasDefault() && !isEntered && c != e.key {
+			e.fill(c)
+		}
+	}
+	return nil
+}
+
+func (e *existingTable) chooseColumns(named []string) ([]*catalog.Column, error) {
+	if len(named) == 0 {
+		return e.table.Columns, nil
+	}
+	var chosen []*catalog.Column
+	for _, typed := range named {
+		c, all := e.table.Column(typed), namesOf(e.table.Columns)
+		if c == nil {
+			c = e.table.Column(strings.TrimRight(typed, ", "))
+		}
+		bare, _, hasType := strings.Cut(typed, ":")
+		switch meant := closestName(bare, all); {
+		case c == nil && meant != "":
+			return nil, fmt.Errorf("%s has no column %q: write %s%s", e.table.Name, typed, forShell(meant), textIf(hasType, ", whose type the database knows"))
+		case c == nil:
+			return nil, fmt.Errorf("%s has no column %q; it has %s", e.table.Name, typed, strings.Join(all, ", "))
+		case !slices.Contains(chosen, c):
+			chosen = append(chosen, c)
+		}
+	}
+	return chosen, nil
+}
+
+// decideNewID finds out where the key of a new row comes from. It reports whether users must enter it.
+func (e *existingTable) decideNewID() bool {
+	const uuidLength = 36
+	key := e.key
+	holdsUUID := key.Type == catalog.UUID || key.Declared == "uuid" ||
+		key.Type == catalog.Text && slices.Contains([]name{"id", "uuid", "guid"}, nameOf(key.Name)) && (key.Length == 0 || key.Length >= uuidLength)
+	switch {
+	case key.Refers != nil:
+		return true
+	case key.HasDefault():
+	case key.Type == catalog.Integer:
+		e.NewID = "NextNumber"
+		e.notef("The database does not assign %s, so a new row gets the highest one plus 1. If another program assigns it, change NewID.", key.Name)
+	case holdsUUID:
+		e.NewID = "RandomUUID"
+		e.notef("The database does not assign %s, so a new row gets a random UUID.", key.Name)
+	default:
+		return true
+	}
+	return false
+}
+
+// fill gives a new row the value of a column that it must have, and that users do not enter. It makes up nothing but an empty value,
+// and the current time.
+func (e *existingTable) fill(c *catalog.Column) {
+	switch {
+	case !isUsableColumn(c.Name):
+	case isAutomaticTime(c):
+		e.Fill[c.Name] = "CURRENT_TIMESTAMP"
+	case c.Declared == "tsvector":
+		e.Fill[c.Name] = "''"
+	case strings.HasSuffix(c.Declared, "[]"), c.Declared == "json", c.Declared == "jsonb":
+		e.Fill[c.Name] = "'{}'"
+	}
+	if e.Fill[c.Name] == "" {
+		e.lacking = append(e.lacking, c.Name)
+		return
+	}
+	e.notef("%s must have a value and has no default, so a new row gets %s, unless a trigger sets it.", c.Name, e.Fill[c.Name])
+}
+
+func (e *existingTable) notef(format string, values ...any) {
+	e.notes = append(e.notes, fmt.Sprintf(format, values...))
+}
+
+func (r *resource) notesOnExisting() []string {
+	e := r.Existing
+	notes := []string{fmt.Sprintf("One row of %s is called %q.", e.table.Name, r.One.Words()), r.note(r.Many.Words())}
+	for _, f := range r.References() {
+		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of all rows of %s.", f.Name, f.Target.existing.words(), f.Target.Table))
+	}
+	notes = append(notes, e.notes...)
+	if !r.CanAdd() {
+		notes = append(notes, fmt.Sprintf("Users cannot add %s, because a new row needs what the form lacks: %s.", r.Many.Words(), strings.Join(e.lacking, ", ")),
+			"  Name such a column in the command, or give it a default.")
+	}
+	return notes
+}
+
+// TableName returns the name of the resource's table in the database.
+func (r *resource) TableName() name {
+	if r.Existing != nil {
+		return name(r.Existing.table.Name)
+	}
+	return r.Many
+}
+
+// CanAdd reports whether the form has all that a new row needs.
+func (r *resource) CanAdd() bool { return r.Existing == nil || len(r.Existing.lacking) == 0 }
+
+// IDTags returns the tags of the field ID that say where it is stored.
+func (r *resource) IDTags() string {
+	if r.Existing == nil {
+		return `db:"id"`
+	}
+	return fmt.Sprintf("db:%q fieldtag:%q", dbTagOf(r.Existing.key), "key"+textIf(r.Existing.key.IsPadded, ",padded"))
+}
+
+// Key returns the constant of package table for the type of the key.
+func (e *existingTable) Key() string { return keyTypeOf(e.key) }
+
+func keyTypeOf(c *catalog.Column) string {
+	return map[catalog.Type]string{catalog.Integer: "IntegerKey", catalog.UUID: "UUIDKey", catalog.Text: "TextKey"}[c.Type]
+}
+
+// Constraints returns the field that each check and unique index concerns, by the name that PostgreSQL reports.
+func (r *resource) Constraints() map[string]name {
+	fields := map[string][]name{}
+	for _, f := range r.fieldsWhere(func(f *field) bool { return !f.stored.isReadOnly }) {
+		for _, constraint := range f.stored.column.Constraints {
+			fields[constraint] = append(fields[constraint], f.Column())
+		}
+	}
+	constraints := map[string]name{}
+	for constraint, names := range fields {
+		if len(names) == 1 { // several columns can have one domain
+			constraints[constraint] = names[0]
+		}
+	}
+	return constraints
+}
+
+// pageOfExisting finds the page that --page has given to the rows of the table to which a field refers. It returns nil if there is none.
+func (app *application) pageOfExisting(f *field) *parentPage {
+	if referred := f.Target.existing.referred; referred != referred.Table.Key() {
+		return nil
+	}
+	for _, c := range slices.Sorted(maps.Keys(app.claims)) {
+		_, route, _ := strings.Cut(string(c), `"/`)
+		list, _, _ := strings.Cut(route, "/")
+		page := app.pageOf("/"+list, name(strings.ReplaceAll(list, "-", "_")))
+		if page != nil && app.existing[page.One.Exported()] == string(f.Target.Table) {
+			return page
+		}
+	}
+	return nil
+}
+
+// checkNotExisting refuses a new resource whose table, or a table to which it refers, is known to exist without a migration.
+func (app *application) checkNotExisting(r *resource, fields []*field) error {
+	if table := app.existingTableFor(r.Many, false); table != "" {
+		return fmt.Errorf("the database already has the table %s: write --shared --table %s %s, or choose another name", table, forShell(table), r.Many)
+	}
+	for _, f := range fields {
+		if !f.IsReference() || r.tables[string(f.Target.Table)] != nil || f.Target.Table == r.Many {
+			continue
+		}
+		if table := app.existingTableFor(f.Target.Table, true); table != "" {
+			return fmt.Errorf("%s: a generated table cannot refer to %s, which no migration creates: "+
+				"create the new table with its foreign key in SQL, and give it a screen with --table", f.Name, table)
+		}
+	}
+	return nil
+}
+
+// existingTableFor returns the table with a name among those that --table has met, or "". If isLoose, a plural finds a singular, and the
+// name of a resource finds its table.
+func (app *application) existingTableFor(plural name, isLoose bool) string {
+	for _, table := range definedTables(app.definitions) {
+		if strings.EqualFold(table, string(plural)) || isLoose && nameOf(table).plural() == plural.plural() {
+			return table
+		}
+	}
+	return textIf(isLoose, app.existing[plural.singular().Exported()])
+}
