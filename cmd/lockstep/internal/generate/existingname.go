@@ -215,7 +215,7 @@ func joinedNames(naming []*catalog.Column, prefix string) string {
 func (t *existingTarget) words() string {
 	switch {
 	case t.parent != nil:
-		return t.referred.Name + " and the " + t.parent.referred.Table.Name + "'s " + t.parent.words()
+		return t.referred.Name + " (with the " + t.parent.words() + " of its " + t.parent.referred.Table.Name + ")"
 	case t.naming == nil:
 		return t.referred.Name
 	}

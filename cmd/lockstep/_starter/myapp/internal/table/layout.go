@@ -197,6 +197,9 @@ func (l *layout[T]) Title(row T) string {
 	if l.def.Enums[l.title.name] != nil {
 		return value.Title(value.Enum(field.String()))
 	}
+	if l.title.db == l.id.db { // the number of a row has no groups of digits
+		return value.Title(value.Plain(field.Interface()))
+	}
 	return value.Title(field.Interface())
 }
 

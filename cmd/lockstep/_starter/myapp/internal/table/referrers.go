@@ -30,13 +30,13 @@ const (
 			AND k.on_delete IN ('NO ACTION', 'RESTRICT')
 		GROUP BY 1 ORDER BY 1`
 	postgresReferrers = `
-		SELECT t.relname AS table_name, t.oid::regclass::text AS table_sql, string_agg(quote_ident(a.attname), ',') AS columns_sql
+		SELECT t.relname AS table_name, t.oid::regclass::text AS table_sql, string_agg(DISTINCT quote_ident(a.attname), ',') AS columns_sql
 		FROM pg_constraint k
-		JOIN pg_class t ON t.oid = k.conrelid
+		JOIN pg_class t ON t.oid = coalesce(pg_partition_root(k.conrelid), k.conrelid)
 		JOIN pg_attribute id ON id.attrelid = k.confrelid AND id.attname = $2
-		JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = k.conkey[array_position(k.confkey, id.attnum)]
+		JOIN pg_attribute a ON a.attrelid = k.conrelid AND a.attnum = k.conkey[array_position(k.confkey, id.attnum)]
 		WHERE k.confrelid = to_regclass(quote_ident($1)) AND k.confdeltype IN ('a', 'r') AND k.conparentid = 0
-			AND has_column_privilege(t.oid, a.attnum, 'SELECT')
+			AND has_column_privilege(t.oid, a.attname, 'SELECT')
 		GROUP BY 1, 2 ORDER BY 1`
 )
 
