@@ -4,9 +4,12 @@ package main
 
 import (
 	"cmp"
+	"database/sql"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -54,6 +57,7 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 		t.Log(line)
 		s.run("go tool lockstep generate " + line)
 	}
+	s.adoptExistingTables()
 	// Each test creates all tables, so their time grows with the square of the resources. All have their tests from one template, so
 	// outside of "make full", only two resources run them on both databases. The other tests take turns.
 	onBoth := slices.Concat(earlierTests, s.testsIn("products_test.go deals_test.go"))
@@ -81,6 +85,22 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 		s.run(`echo "package main // in $PWD" >folder.go`)
 		s.run(`go vet . && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" .`)
 	})
+}
+
+// adoptExistingTables gives screens to the tables of testdata/existing.sql. _starter/generated/existing_tables_test.go uses them.
+func (s *shell) adoptExistingTables() {
+	file := filepath.Join(s.t.TempDir(), "existing.db")
+	db, err := sql.Open("sqlite", file)
+	must(s.t, err)
+	_, err = db.Exec(readFile(s.t, "testdata/existing.sql"))
+	must(s.t, errors.Join(err, db.Close()))
+	for _, line := range []string{
+		"--shared --page --table 'Sales Region' regions",
+		"--shared --table Order orders --under region",
+		"--admin --table Clerk clerks",
+	} {
+		s.run("DATABASE_URL=" + quoteForShell(file) + " go tool lockstep generate " + line)
+	}
 }
 
 // testsIn returns the names of the tests in the files that a pattern of the shell matches.
