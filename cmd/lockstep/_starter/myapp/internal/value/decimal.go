@@ -78,7 +78,7 @@ func (d *Decimal) UnmarshalForm(text, language string) error {
 
 // MarshalForm returns the number for a field, which shows it with the decimal mark of the page's language.
 func (d Decimal) MarshalForm() any {
-	if d == "" || d.IsMalformed() {
+	if d.IsMalformed() {
 		return string(d)
 	}
 	return json.Number(d)
