@@ -303,7 +303,7 @@ func (f *field) storedInput() string {
 	case !f.mayBeEmpty() && (!f.usesDefault() || f.Initial() != ""):
 		input += ", ui.Required"
 	case f.usesDefault() && !isChosen && (constant != "" || !isConstant):
-		input += fmt.Sprintf(", ui.Default(row.ID, %q)", cmp.Or(constant, "Automatic"))
+		input += textIf(!f.mayBeEmpty(), ", ui.Required") + fmt.Sprintf(", ui.Default(row.ID, %q)", cmp.Or(constant, "Automatic"))
 	}
 	first := f.of.fieldsWhere(func(f *field) bool { return !f.stored.isReadOnly })[0]
 	isWide := f.kind.isWide || f == f.of.Title()
