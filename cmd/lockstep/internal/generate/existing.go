@@ -23,6 +23,9 @@ const catalogTimeout = time.Minute
 // accountTables are those of the starter that say who may do what.
 var accountTables = slices.Concat([]string{"users", "sessions", "links", "browsers", "attempts", "stored_files"}, membershipTables)
 
+// importTables begins the names of the starter's tables that have the files which users import.
+const importTables = "csv_import"
+
 // existingTable is what a resource knows about a table that it has not created.
 type existingTable struct {
 	db    *catalog.Database
@@ -160,7 +163,8 @@ func hasReservedPrefix(table string) bool {
 func (r *resource) isMigrated(t *catalog.Table) bool { return r.tables[strings.ToLower(t.Name)] != nil }
 
 func (r *resource) isReserved(t *catalog.Table) bool {
-	return hasReservedPrefix(t.Name) || r.isMigrated(t) && slices.Contains(accountTables, strings.ToLower(t.Name))
+	table := strings.ToLower(t.Name)
+	return hasReservedPrefix(table) || r.isMigrated(t) && (slices.Contains(accountTables, table) || strings.HasPrefix(table, importTables))
 }
 
 // mayLabel reports whether all users of the resource may see the labels of a table's rows, and a live query can follow them.
