@@ -67,7 +67,7 @@ func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
 	ada.Get(editOfFirstImprint).Form("dialog form").Fill("subject", "Other").Press("Save")
 	want(t, "after a save without a file", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nremoved")
 
-	ada.Get(editOfFirstImprint).Form("dialog form").Fill("remove_pdf", "on").Press("Save")
+	ada.Get(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", removed.Digest).Press("Save")
 	s.waitForDeletion(removed)
 	want(t, "download", s.get(ada, fileOfFirstImprint).StatusCode, http.StatusNotFound)
 
@@ -79,9 +79,46 @@ func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
 
 func TestNewFileWinsOverTheBoxThatRemovesTheOldOne(t *testing.T) {
 	s, ada, _ := siteWithMill(t)
-	s.attachPDF(ada, "old")
-	ada.Get(editOfFirstImprint).Form("dialog form").Fill("remove_pdf", "on").Attach("pdf", pdfNamed("new")).Press("Save")
+	old := s.attachPDF(ada, "old")
+	ada.Get(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", old.Digest).Attach("pdf", pdfNamed("new")).Press("Save")
 	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nnew")
+}
+
+func TestSaveDropsNoFileThatItsUserHasNotSeen(t *testing.T) {
+	s, ada, ben := siteWithMill(t)
+	replacing := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("hers"))
+	draft := s.attachPDF(ben, "draft")
+	removing := ada.Load(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", draft.Digest)
+	replacingDraft := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("last"))
+	live := ada.Get(editOfFirstImprint)
+	live.Form("dialog form").Fill("pdf_edit.remove", draft.Digest)
+	s.attachPDF(ben, "signed")
+	live.WaitText("dialog .file span", "signed.pdf")
+	live.Form("dialog form").Press("Save")
+
+	for _, form := range []*webtest.Form{removing, replacing, replacingDraft} {
+		form.Press("Save")
+		want(t, "error", form.Errors()["pdf"], "Someone else has attached “signed.pdf” in the meantime. Look at it before you save again.")
+	}
+	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nsigned")
+	replacing.Press("Save")
+	want(t, "after she has seen it", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nhers")
+	replacingDraft.Press("Save")
+	replacingDraft.Press("Save")
+	want(t, "after she has seen the next one", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nlast")
+}
+
+func TestRequiredFileCannotBeRemoved(t *testing.T) {
+	s, ada, _ := siteWithFolders(t)
+	fillFolder(ada.Get("/folders/r01?edit-row=1").Form("dialog form")).Press("Save")
+	var owner string
+	must(t, s.db.QueryRow(`SELECT owner FROM folders`).Scan(&owner))
+	stored, err := folderRows.In(owner).Read(t.Context(), s.db, "r01")
+	must(t, err)
+	edited := stored
+	edited.ScanEdit.Remove = stored.Scan.Digest
+	err = folderRows.Apply(actors.NewEdit(stored, edited), &stored)
+	want(t, "refused by Validate", err != nil && strings.Contains(err.Error(), "Choose a file."), true)
 }
 
 func TestFileStaysWhileAnyRowHasIt(t *testing.T) {
@@ -114,7 +151,7 @@ func TestFileStaysWhileAnyRowHasIt(t *testing.T) {
 func TestFileIsRefusedForAColumnWithoutItsForeignKey(t *testing.T) {
 	type Paper struct {
 		ID   string      `db:"id" fieldtag:"title" form:"server"`
-		Scan actors.File `db:"scan"`
+		Scan actors.File `db:"scan" form:"server"`
 	}
 	s := openSite(t)
 	s.exec(`CREATE TABLE loose_papers (id text, created bigint, scan text)`)

@@ -179,12 +179,13 @@ func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing
 	want(t, "notes", s.count("products WHERE notes = '  a\n\n=b'"), 1)
 }
 
-// TestTimeAndMemoryOfAnImport only measures, with LOCKSTEP_TEST_FULL=1. Meanwhile, another user saves a row ten times a second.
-func TestTimeAndMemoryOfAnImport(t *testing.T) {
-	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
-		return
+// Another user saves a row ten times a second. With LOCKSTEP_TEST_FULL=1, the log has the figures of docs/reference/import.md.
+func TestOtherUsersSaveDuringAnImport(t *testing.T) {
+	counts := []int{600}
+	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+		counts = []int{10_000, 100_000}
 	}
-	for _, count := range []int{10_000, 100_000} {
+	for _, count := range counts {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			s := openSite(t)
 			ada, ben := s.user("ada"), s.user("ben")
@@ -206,6 +207,7 @@ func TestTimeAndMemoryOfAnImport(t *testing.T) {
 				peak = max(peak, heap[0].Value.Uint64())
 				time.Sleep(100 * time.Millisecond)
 			}
+			want(t, "rows", s.count("contacts"), count)
 			t.Logf("%d rows: %v, live heap %d MB, longest save %v", s.count("contacts"), time.Since(start), peak>>20, longestSave)
 		})
 	}

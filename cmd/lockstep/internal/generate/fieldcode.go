@@ -84,7 +84,7 @@ func (f *field) code() code {
 	return code{optional.check, cmp.Or(optional.cell, required.cell), cmp.Or(optional.input, required.input)}
 }
 
-// Declaration returns the field of the struct. A reference has a second one for the label of its row, and an optional file for its checkbox.
+// Declaration returns the field of the struct. A reference has a second one for the label of its row, and a file for its edit.
 func (f *field) Declaration() string {
 	if f.stored != nil {
 		return f.storedDeclaration()
@@ -94,8 +94,8 @@ func (f *field) Declaration() string {
 	if !f.IsReference() {
 		goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
 		declaration := declare(f.Name, goType, string(f.Name), shown+" "+f.kind.tags+f.upload.tags())
-		if f.Remover() != "" {
-			declaration += "\n" + declare(f.Remover(), "bool", "-", "")
+		if f.IsFile() {
+			declaration += "\n" + declare(f.editName(), "table.FileEdit", "-", "")
 		}
 		return declaration
 	}
@@ -111,11 +111,17 @@ func declare(field name, goType, db, tags string) string {
 
 func (f *field) fieldtags() string {
 	isTitle := f == f.of.Title()
-	words := []string{textIf(isTitle, "title"), f.kind.fieldtags, textIf(isTitle && !f.isSearched(), "search"), textIf(f.IsSorted(), "sort"), "export"}
-	return strings.Join(slices.DeleteFunc(strings.Split(strings.Join(words, ","), ","), func(word string) bool {
-		isForList := word == "search" || word == "export"
-		return word == "" || isForList && (f.of.parent != nil || f.IsFile())
-	}), ",")
+	words := strings.Fields(textIf(isTitle, "title ") + strings.ReplaceAll(f.kind.fieldtags, ",", " "))
+	if f.of.parent != nil || f.IsFile() { // no list searches, sorts or exports it
+		return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "search" }), ",")
+	}
+	if isTitle && !f.isSearched() {
+		words = append(words, "search")
+	}
+	if f.IsSorted() {
+		words = append(words, "sort")
+	}
+	return strings.Join(append(words, "export"), ",")
 }
 
 // Check returns the arguments of Problems.Check that follow the field's name, or "".
@@ -155,11 +161,7 @@ func (f *field) Input() string {
 		return f.storedInput()
 	}
 	isFirst := f.of.parent == nil && f == f.of.Inputs()[0]
-	input := f.expand(f.code().input) + textIf(isFirst, ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
-	if f.Remover() != "" {
-		input += fmt.Sprintf(" {\n@ui.CheckField(\"Remove this file\", %q, false)\n}", f.Remover())
-	}
-	return input
+	return f.expand(f.code().input) + textIf(isFirst, ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
 }
 
 // Variable returns the name of the values of an enum or a bool, or of the choices of a reference.

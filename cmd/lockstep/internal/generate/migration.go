@@ -87,8 +87,7 @@ func (r *resource) writeTeamKeys(b *bytes.Buffer) {
 func (f *field) definition() string {
 	definition := f.kind.sqlType
 	switch {
-	case f.IsFile(): // an import brings no files
-	case !f.IsOptional:
+	case !f.IsOptional && !f.IsFile(): // an imported row has no file
 		definition += " NOT NULL"
 	case f.kind.empty == emptyText:
 		definition += " NOT NULL DEFAULT ''"
@@ -144,13 +143,13 @@ func (r *resource) writeIndexes(b *bytes.Buffer) {
 func (f *field) referenceIndex() string {
 	key := string(f.Column()) + textIf(f.StaysInTeam(), ", team_id")
 	if f.Page != nil {
-		key = string(f.Column()) + ", " + f.of.scopeKey() + "created, id"
+		key = string(f.Column()) + ", created, id"
 	}
 	return fmt.Sprintf("CREATE INDEX %s_by_%s ON %[1]s (%[3]s);\n", f.of.Many, f.Name, key)
 }
 
 func (r *resource) writeIndexesOfLines(b *bytes.Buffer) {
-	fmt.Fprintf(b, "CREATE INDEX %s_in_order ON %[1]s (%s, %sposition);\n", r.Many, r.ParentColumn(), textIf(r.IsTeam, "team_id, "))
+	fmt.Fprintf(b, "CREATE INDEX %s_in_order ON %[1]s (%s, position);\n", r.Many, r.ParentColumn())
 	if r.IsOwned() { // for the deletion of a user
 		fmt.Fprintf(b, "CREATE INDEX %s_of_owner ON %[1]s (owner);\n", r.Many)
 	}

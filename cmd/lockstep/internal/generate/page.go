@@ -18,10 +18,7 @@ func (p parentPage) IDParameter() string { return string(p.One) + "_id" }
 
 // placeUnder follows one flag --under.
 func (r *resource) placeUnder(app *application, typed name) error {
-	i := slices.IndexFunc(r.Fields, func(f *field) bool { return f.IsReference() && (f.Name == typed || f.Column() == typed) })
-	if i < 0 {
-		i = slices.IndexFunc(r.Fields, func(f *field) bool { return f.Target.Table == typed })
-	}
+	i := r.indexOfReference(typed)
 	if i < 0 && r.Existing != nil {
 		var names []string
 		for _, f := range r.References() {
@@ -50,9 +47,28 @@ func (r *resource) placeUnder(app *application, typed name) error {
 		return fmt.Errorf("the rows of %s have no page with the id in %s: give that table a screen with --page first", table, f.stored.column.Name)
 	}
 	if f.Page == nil {
-		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page", table)
+		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page, or add it as \"Pages and tabs\" in docs/reference/generate.md says", table)
 	}
 	return nil
+}
+
+// indexOfReference finds a reference by its name, its column or its table. It returns -1 if there is none.
+func (r *resource) indexOfReference(typed name) int {
+	if i := slices.IndexFunc(r.Fields, func(f *field) bool { return f.IsReference() && (f.Name == typed || f.Column() == typed) }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(r.Fields, func(f *field) bool { return f.Target.Table == typed })
+}
+
+// avoidTitleOfParent chooses another title than a reference of --under, because all rows of a tab would have the same one.
+func (r *resource) avoidTitleOfParent(under []name) {
+	isParent := func(f *field) bool {
+		return slices.ContainsFunc(under, func(typed name) bool { return r.indexOfReference(typed) == slices.Index(r.Fields, f) })
+	}
+	others := slices.DeleteFunc(r.Inputs(), func(f *field) bool { return isParent(f) || f.kind.name == "bool" })
+	if isParent(r.Title()) && len(others) > 0 {
+		r.tables[string(r.Many)].change(string(others[0].Column()), func(c *column) { c.isTitle = true })
+	}
 }
 
 // pageOf finds the page that --page has given to the rows of a table, whose list has a route. It returns nil if there is none.

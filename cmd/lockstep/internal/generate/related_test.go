@@ -27,7 +27,7 @@ func TestMistakeWithPagesLinesOrFilesIsNamed(t *testing.T) {
 		"bills name:string scan:file:docx":                                "the tag accept",
 		"bills name:string scan:file:1MB,2MB":                             "one size",
 		"bills name:string scan:file:unique":                              "cannot be unique",
-		"bills name:string scan:file? remove_scan:bool":                   "RemoveScan twice",
+		"bills name:string scan:file? scan_edit:bool":                     "ScanEdit twice",
 		"bills name:string scan:attachment":                               "write scan:file",
 	} {
 		f.refuses(line, want)
@@ -51,4 +51,12 @@ func TestFileTakesItsLimitsAsPeopleTypeThem(t *testing.T) {
 	f := newFolder(t)
 	f.generate("papers a:file:.PDF,image:20mb? name:string b:file")
 	f.has("papers.go", `db:"a" max:"20MB" accept:"application/pdf,image/*"`, "db:\"b\" max:\"10MB\"`", `db:"name" fieldtag:"title`)
+}
+
+func TestPageShowsAllThatItsTitleCannot(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--page memos body:text")
+	f.has("memos.templ", `@ui.Fact("Body", row.Body)`)
+	f.generate("--page --under memo payments memo:references paid:bool amount:money")
+	f.has("payments.templ", `@c.Title("Amount"`, `@c.Link("Memo"`)
 }

@@ -93,6 +93,7 @@ func newResource(app *application, request request, tables schema) (*resource, e
 	if r.IsTeam {
 		tables.markTeams()
 	}
+	r.avoidTitleOfParent(request.under)
 	for i, f := range fields {
 		if !f.IsReference() {
 			continue
@@ -196,7 +197,7 @@ func (r *resource) members() []string {
 }
 
 func (f *field) members() []string {
-	return []string{f.Name.Exported(), cmp.Or(f.Remover(), f.Column()).Exported()}
+	return []string{f.Name.Exported(), cmp.Or(f.editName(), f.Column()).Exported()}
 }
 
 // Path returns the address of the list, without its team.
@@ -251,9 +252,9 @@ func (r *resource) Title() *field {
 	return r.Inputs()[max(i, 0)]
 }
 
-// Unlisted returns the fields that the list leaves out, and that the page of a row shows.
+// Unlisted returns the fields that the page of a row shows, and that the list leaves out or, as its title, cuts short.
 func (r *resource) Unlisted() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f != r.Title() && f.Cell() == "" })
+	return r.fieldsWhere(func(f *field) bool { return f.Cell() == "" && (f != r.Title() || f.kind.name == "text") })
 }
 
 // Listed returns the fields that the list shows after the title.

@@ -56,10 +56,8 @@ func (f *field) IsFile() bool { return f.upload != nil }
 // Files returns the fields that hold an uploaded file.
 func (r *resource) Files() []*field { return r.fieldsWhere((*field).IsFile) }
 
-// Remover returns the name of the checkbox that removes an optional file, or "".
-func (f *field) Remover() name {
-	return name(textIf(f.IsFile() && f.IsOptional, "remove_"+string(f.Name)))
-}
+// editName returns the name of the struct's second field for a file, or "".
+func (f *field) editName() name { return name(textIf(f.IsFile(), string(f.Name)+"_edit")) }
 
 // fileAddress returns the code for the link to the field's file in the variable row. team is the code of its team.
 func (f *field) fileAddress(team string) string {

@@ -23,6 +23,9 @@ func (l *layout[T]) Clean(_ *http.Request, row *T) error {
 // older than they are, or because another program has written it. So Apply accepts a problem that an unchanged column had before.
 func (l *layout[T]) Apply(edit actors.Edit[T], row *T) error {
 	stored := *row
+	if err := l.applyFileEdits(edit, row); err != nil {
+		return err
+	}
 	if err := edit.Merge(row); err != nil {
 		return err
 	}

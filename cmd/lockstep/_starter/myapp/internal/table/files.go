@@ -58,6 +58,59 @@ func (l *layout[T]) fileColumns() []column {
 	return slices.DeleteFunc(l.written(), func(c column) bool { return !c.isFile() })
 }
 
+// FileEdit is what ui.FileField sends beside a file. A replaced file is gone, so Apply must know that the user has seen it. Each field
+// for a file has such a field, whose name in JSON ends with _edit:
+//
+//	Scan     actors.File    `json:"scan" db:"scan"`
+//	ScanEdit table.FileEdit `json:"scan_edit" db:"-"`
+type FileEdit struct {
+	Seen   string `json:"seen"`   // the digest of the file that the form has shown
+	Remove string `json:"remove"` // the digest of the file for which the user has checked the box
+}
+
+// fileEditOf finds the FileEdit of a column, and reports whether there is one.
+func fileEditOf[T any](c column) (column, bool) {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[T]()) {
+		if edit := newColumn(field); edit.name == c.name+"_edit" && field.Type == reflect.TypeFor[FileEdit]() {
+			return edit, true
+		}
+	}
+	return column{}, false
+}
+
+func (l *layout[T]) checkFileEdits() error {
+	for _, c := range l.fileColumns() {
+		if _, ok := fileEditOf[T](c); !ok && c.field.Tag.Get("form") != "server" {
+			return fmt.Errorf("the field %s needs a second one: %[1]sEdit table.FileEdit `json:\"%s_edit\" db:\"-\"`", c.field.Name, c.name)
+		}
+	}
+	return nil
+}
+
+// applyFileEdits removes the files whose boxes are checked. It refuses to remove or replace a file that the user has not seen.
+func (l *layout[T]) applyFileEdits(edit actors.Edit[T], row *T) error {
+	var problems actors.Problems
+	sent := edit.Value()
+	for _, c := range l.fileColumns() {
+		field, ok := fileEditOf[T](c)
+		if !ok {
+			continue
+		}
+		field.in(row).Set(field.in(&sent)) // it is not stored, so Merge must find no conflict in it
+		old, fileEdit := c.file(row), field.in(row).Interface().(FileEdit)
+		isSeen := true
+		if edit.Changed(c.name) {
+			isSeen = fileEdit.Seen == old.Digest
+		} else if fileEdit.Remove != "" {
+			isSeen = fileEdit.Remove == old.Digest
+			c.in(row).SetZero()
+		}
+		problems.Check(c.name, isSeen || old.Key == "", "conflict",
+			"Someone else has attached “"+old.Name+"” in the meantime. Look at it before you save again.")
+	}
+	return problems.Err()
+}
+
 // fileScanner reads a description into a field.
 type fileScanner struct{ file *actors.File }
 

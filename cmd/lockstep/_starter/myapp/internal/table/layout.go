@@ -32,7 +32,7 @@ import (
 //	sort    the list can be sorted by the field's name in JSON; the tag order can give other SQL for that
 //	export  the CSV has the column, under the tag label or else the name in JSON
 //
-// The column of an actors.File is "text REFERENCES stored_files", and has an index.
+// The column of an actors.File is "text REFERENCES stored_files", and has an index. See FileEdit too.
 //
 // A table that the application has not created has a Key in place of id and created. If the name of its column is no identifier, the
 // tag db has it in double quotes. Its fields can have these words too:
@@ -108,6 +108,9 @@ func (l *layout[T]) readStruct() (err error) {
 		l.adaptToExisting()
 	}
 	if l.lines, err = linesFieldsOf[T](l.def); err != nil {
+		return err
+	}
+	if err := l.checkFileEdits(); err != nil {
 		return err
 	}
 	lookups := []string{l.def.Joins}

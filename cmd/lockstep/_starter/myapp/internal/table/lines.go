@@ -61,8 +61,7 @@ func (t lineTable[T]) read(ctx context.Context, db Querier, of parent, into refl
 
 func (t lineTable[T]) readLines(ctx context.Context, db Querier, of parent) ([]T, error) {
 	q := t.rows(of).Select()
-	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // SQLite must use the index of the parent, and not that of the owner
-	q.Where(t.def.Alias+"."+t.parentColumn+" = ?", of.id)
+	q.Refers(t.def.Alias+"."+t.parentColumn, of.id)
 	q.order = fmt.Sprintf(" ORDER BY %[1]s.position, %[1]s.id", t.def.Alias)
 	lines := []T{}
 	err := forEach(ctx, db, q, "", t.Scan, func(line T) { lines = append(lines, line) })
@@ -77,7 +76,7 @@ func (t lineTable[T]) save(ctx context.Context, tx *sql.Tx, of parent, slice ref
 	if err != nil || reflect.DeepEqual(stored, lines) {
 		return err
 	}
-	kept, removed := t.byID(stored), t.byID(stored)
+	unmatched, removed := t.byID(stored), t.byID(stored)
 	for _, line := range lines {
 		delete(removed, t.idOf(line))
 	}
@@ -88,8 +87,8 @@ func (t lineTable[T]) save(ctx context.Context, tx *sql.Tx, of parent, slice ref
 	}
 	for i, line := range lines {
 		position := cell{"position", i}
-		if old, isStored := kept[t.idOf(line)]; isStored {
-			delete(kept, t.idOf(line))
+		if old, isStored := unmatched[t.idOf(line)]; isStored {
+			delete(unmatched, t.idOf(line))
 			err = rows.update(ctx, tx, old, line, position)
 		} else {
 			_, err = rows.insert(ctx, tx, line, cell{t.parentColumn, of.id}, position)

@@ -26,9 +26,16 @@ func (q *Query) Where(condition string, values ...any) {
 	q.conditions = append(slices.Clip(q.conditions), "("+q.bind(condition, values)+")")
 }
 
-// Refers keeps the rows in which a column has an id. A visitor can send any text as that id.
+// Refers keeps the rows in which a column has an id, and finds them with that column's index. A visitor can send any text as that id.
 func (q *Query) Refers(column, id string) {
+	q.avoidIndexes()
 	q.Where(column + " IN " + q.bindList(storableIDs([]string{id})))
+}
+
+// avoidIndexes gives the conditions so far a form for which the databases use no index. SQLite would prefer that of the owner to a
+// better one.
+func (q *Query) avoidIndexes() {
+	q.conditions = []string{"(" + q.where() + ") IS TRUE"}
 }
 
 // bind adds values to the parameters, and returns SQL in which each ? has become the number of one.
@@ -55,7 +62,7 @@ func (q *Query) whereID(ids []any) {
 }
 
 func (q *Query) whereIDIn(list string) {
-	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // in this form, SQLite cannot prefer their index to that of the ids
+	q.avoidIndexes()
 	q.Where(q.id + " IN " + list)
 }
 
