@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -18,55 +19,66 @@ import (
 // pictureScale is the number of the picture's pixels for one of CSS.
 const pictureScale = 1.5
 
-// TestScreenshotOfAGeneratedList runs the README's command, and takes its picture. `make screenshot` sets LOCKSTEP_SCREENSHOT to the folder.
-func TestScreenshotOfAGeneratedList(t *testing.T) {
+// pictureRows are what the picture shows. The file has only a description, which is enough for its link.
+const pictureRows = `
+	INSERT INTO teams (id, created, name) VALUES ('acme', 1, 'Acme');
+	INSERT INTO memberships (team_id, user_id, created, role) SELECT 'acme', id, 1, 'owner' FROM users;
+	INSERT INTO customers (id, team_id, created, name, email, notes) VALUES ('mill', 'acme', 1, 'Mill & Sons', 'office@mill.example', 'Pays within 14 days.');
+	INSERT INTO stored_files VALUES ('{"key": "k", "name": "offer.pdf", "size": 84000}', 'k');
+	INSERT INTO invoices (id, team_id, created, subject, customer_id, status, due, pdf) VALUES
+		('july', 'acme', 4, 'Workshop in July', 'mill', 'draft', '2027-07-30', (SELECT description FROM stored_files)),
+		('b', 'acme', 3, 'Spare parts', 'mill', 'sent', '2027-07-16', NULL), ('c', 'acme', 2, 'Maintenance', 'mill', 'paid', '2027-06-25', NULL),
+		('d', 'acme', 1, 'Training', 'mill', 'paid', '2027-06-04', NULL);
+	INSERT INTO invoice_lines (id, team_id, created, invoice_id, position, item, quantity, price) VALUES
+		('1', 'acme', 1, 'july', 0, 'Workshop day', 2, 48000), ('2', 'acme', 1, 'july', 1, 'Manual', 12, 950)`
+
+// TestScreenshotOfGeneratedPages runs the README's first commands, and takes its picture. `make screenshot` sets LOCKSTEP_SCREENSHOT to the folder.
+func TestScreenshotOfGeneratedPages(t *testing.T) {
 	folder := os.Getenv("LOCKSTEP_SCREENSHOT")
 	if folder == "" {
 		t.Skip("run make screenshot")
 	}
 	t.Parallel()
 	s := newStarterShell(t)
-	s.run(generateCommand.FindString(readFile(t, "../../README.md")) + " && make build")
+	s.run(strings.Join(generateCommand.FindAllString(readFile(t, "../../README.md"), 2), " && ") + " && make build")
 	server := s.serve()
-	changeFromOutside(t, "sqlite", s.sqliteAddress(), `INSERT INTO products (id, created, name, price, stock, status) VALUES
-		('a', 7, 'Cast-iron teapot', 6400, 12, 'active'), ('sencha', 6, 'Sencha', 950, 140, 'active'), ('c', 5, 'Matcha whisk', 1800, 0, 'draft'),
-		('d', 4, 'Earl Grey', 725, 1260, 'active'), ('e', 3, 'Stoneware cup', 1450, 48, 'active'), ('f', 2, 'Winter blend', 890, 0, 'draft'),
-		('g', 1, 'Gooseneck kettle', 8900, 7, 'active')`)
 
 	browser := chromiumtest.Open(t)
 	ada, ben := browser.Visitor(t), browser.Visitor(t)
 	ada.Do(chromedp.EmulateViewport(960, 660, chromedp.EmulateScale(pictureScale)))
 	ada.SetScheme("light")
-	openProducts(ada, server, "Ada", "ada@example.com")
+	registerInBrowser(ada, server, "Ada", "ada@example.com")
 	ben.Do(chromedp.EmulateViewport(380, 660, chromedp.EmulateScale(pictureScale), chromedp.EmulateMobile))
 	ben.SetScheme("dark")
-	openProducts(ben, server, "Ben", "ben@example.com")
+	registerInBrowser(ben, server, "Ben", "ben@example.com")
+	changeFromOutside(t, "sqlite", s.sqliteAddress(), pictureRows)
+	for window, path := range map[*chromiumtest.Page]string{ada: "/customers/mill", ben: "/invoices/july?edit-row=1"} {
+		window.Goto(server.URL("/teams/acme" + path))
+		window.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
+	}
 
-	ada.Click("#product-sencha th a")
-	ada.WaitFor(`!!document.querySelector("dialog:modal")`)
-	ada.Eval(`document.querySelector("dialog [name=price]").select()`, nil)
-	ada.Keys("11.50")
-	ada.Click("dialog .primary")
-	ada.WaitText("[data-ls-flash] p", "The product is saved.")
-	ada.Eval(`document.querySelector("[data-ls-flash] p").style.animation = "none"`, nil)
-	ada.Press("#product-sencha th a") // highlights the row
+	ben.Eval(`void (document.querySelector("dialog [name=status]").value = "sent")`, nil)
+	ben.Click("dialog .primary")
+	ben.WaitText("[data-ls-flash] p", "The invoice is saved.")
+	ben.Eval(`document.querySelector("[data-ls-flash] p").style.animation = "none"`, nil)
+	ben.WaitText(".facts .badge", "Sent")
+	ada.WaitText("#invoice-july .badge", "Sent")
+	ada.Press("#invoice-july th a") // highlights the row
 
 	desktop := browser.Visitor(t)
 	desktop.Do(chromedp.EmulateViewport(1400, 740, chromedp.EmulateScale(pictureScale)))
 	desktop.Goto(dataURL(t, "text/html", "testdata/desktop.html"))
 	for i, window := range []*chromiumtest.Page{ada, ben} {
-		window.WaitText("#product-sencha [data-label=Price]", "$11.50")
 		window.WaitFor(`document.getAnimations().every(a => a.playState !== "running")`)
 		file := filepath.Join(t.TempDir(), "window.png")
 		window.Screenshot(file)
 		desktop.Eval(fmt.Sprintf(`void (document.images[%d].src = %q)`, i, dataURL(t, "image/png", file)), nil)
 	}
 	desktop.WaitFor(`Promise.all([...document.images].map(i => i.decode())).then(() => true)`)
-	desktop.Screenshot(filepath.Join(folder, "products.png"))
+	desktop.Screenshot(filepath.Join(folder, "invoices.png"))
 }
 
-// openProducts registers a user, and opens the list.
-func openProducts(p *chromiumtest.Page, server server, name, email string) {
+func registerInBrowser(p *chromiumtest.Page, server server, name, email string) {
 	p.Goto(server.URL("/register"))
 	p.Type("[name=email]", email)
 	p.Click("main button")
@@ -81,8 +93,6 @@ func openProducts(p *chromiumtest.Page, server server, name, email string) {
 	p.Type("[name=password]", password)
 	p.Click("main button")
 	p.WaitText("[data-ls-flash] p", "Your password is saved.")
-	p.Goto(server.URL("/products"))
-	p.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
 }
 
 func dataURL(t *testing.T, mediaType, file string) string {
