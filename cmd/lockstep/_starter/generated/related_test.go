@@ -7,7 +7,9 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -94,4 +96,18 @@ func TestTabIsHiddenAndRefusedWithoutItsRight(t *testing.T) {
 	want(t, "an owner's tabs", len(ada.Load(millsPage).Find(".related nav[aria-label='Related lists'] a")), 1)
 	want(t, "a member's tabs", len(ben.Load(millsPage).Find(".related")), 0)
 	want(t, "his request", s.get(ben, millsPage+"/imprints").StatusCode, http.StatusForbidden)
+}
+
+func TestOverdueImprintIsRemindedOnce(t *testing.T) {
+	s, _, _ := siteWithLines(t)
+	s.exec(`UPDATE composers SET email = 'mill@example.com'; UPDATE imprints SET status = 'sent' WHERE id IN ('m01', 'm02')`)
+	s.exec(`UPDATE imprints SET due = '2027-01-02' WHERE id = 'm02'`)
+	night := actors.JobCall[actors.None]{Time: time.Date(2027, 1, 2, 3, 0, 0, 0, time.UTC)}
+	for range 2 {
+		must(t, s.markOverdue(t.Context(), night))
+	}
+	want(t, "first night", s.nextMail().body, "Please pay $5.00 for “Week 1”.\n")
+	night.Time = night.Time.AddDate(0, 0, 1)
+	must(t, s.markOverdue(t.Context(), night))
+	want(t, "second night", s.nextMail().body, "Please pay $9.00 for “Week 2”.\n")
 }
