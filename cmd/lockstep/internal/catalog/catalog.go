@@ -19,8 +19,12 @@ const sampledRows = 1000
 type Database struct {
 	IsPostgres bool
 	Tables     []*Table // in the order of their names
-	// GooseVersions are the numbers of the migrations that goose has applied, for whichever program.
+	// GooseVersions are the numbers of the migrations that goose has applied in the first schema, for whichever program.
 	GooseVersions []uint64
+
+	// On PostgreSQL, a program creates its tables and functions in the first schema of the search path.
+	Functions    []string          // the names of the functions and collations in the first schema
+	LaterSchemas map[string]string // for each table in a later schema, also a hidden one, the name of that schema
 }
 
 // Table is a table, or a thing that can be read like one.
@@ -29,6 +33,8 @@ type Table struct {
 	Other      string    // what it is if it is no ordinary table, such as "a view"; it then has no columns
 	Columns    []*Column // in the order of the definition
 	PrimaryKey []*Column
+
+	IsInLaterSchema bool
 }
 
 // Read returns the definitions in the database at an address of package sqldb. It sets HasLineBreaks only in the table named sampled.
@@ -60,6 +66,25 @@ func Read(ctx context.Context, address, sampled string) (*Database, error) {
 // Table returns the table with a name, or else one whose name differs only in case, or nil.
 func (d *Database) Table(name string) *Table {
 	return find(d.Tables, name, func(t *Table) string { return t.Name })
+}
+
+// InFirstSchema reports whether a statement that creates a table with this name, in lower case, would meet one that exists.
+func (d *Database) InFirstSchema(name string) bool {
+	t := d.Table(name)
+	return t != nil && !t.IsInLaterSchema && (!d.IsPostgres || t.Name == name)
+}
+
+// Hide removes a table of a later schema, and the references to it, as a table with its name in the first schema would.
+func (d *Database) Hide(name string) {
+	isHidden := func(t *Table) bool { return t.IsInLaterSchema && t.Name == name }
+	d.Tables = slices.DeleteFunc(d.Tables, isHidden)
+	for _, t := range d.Tables {
+		for _, c := range t.Columns {
+			if c.Refers != nil && isHidden(c.Refers.Table) {
+				c.Refers = nil
+			}
+		}
+	}
 }
 
 // Column is Database.Table for a column.
@@ -116,7 +141,7 @@ func (d *Database) addReference(table, column, otherTable, otherColumn string) {
 }
 
 func (d *Database) readGooseVersions(ctx context.Context, db *sql.DB) error {
-	if d.Table("goose_db_version") == nil {
+	if !d.InFirstSchema("goose_db_version") {
 		return nil
 	}
 	var version uint64

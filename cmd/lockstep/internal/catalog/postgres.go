@@ -14,7 +14,7 @@ import (
 
 const (
 	postgresVisible = `WITH RECURSIVE visible AS (
-		SELECT oid, relname, CASE
+		SELECT oid, relname, relnamespace, CASE
 			WHEN relispartition THEN 'a partition of ' || pg_partition_root(oid)::text
 			WHEN relkind = 'v' THEN 'a view'
 			WHEN relkind = 'm' THEN 'a materialized view'
@@ -22,7 +22,16 @@ const (
 			ELSE '' END AS other
 		FROM pg_class
 		WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND pg_table_is_visible(oid) AND relnamespace <> 'pg_catalog'::regnamespace)`
-	postgresTables = postgresVisible + ` SELECT relname, other FROM visible ORDER BY relname`
+	postgresTables = postgresVisible + `
+		SELECT relname, other, nspname <> current_schema() FROM visible JOIN pg_namespace n ON n.oid = relnamespace ORDER BY relname`
+
+	// Of two tables with one name, that of the earlier schema comes last.
+	postgresLaterTables = `
+		SELECT tablename, schemaname FROM pg_tables WHERE array_position(current_schemas(false), schemaname) > 1
+		ORDER BY array_position(current_schemas(false), schemaname) DESC`
+	postgresFunctions = `
+		SELECT proname FROM pg_proc JOIN pg_namespace n ON n.oid = pronamespace WHERE nspname = current_schema()
+		UNION SELECT collname FROM pg_collation JOIN pg_namespace n ON n.oid = collnamespace WHERE nspname = current_schema()`
 
 	// typed follows each domain to its base type.
 	postgresColumns = postgresVisible + `, typed AS (
@@ -75,8 +84,14 @@ func openPostgres(ctx context.Context, address string) (*sql.DB, error) {
 
 func (d *Database) readPostgres(ctx context.Context, db *sql.DB) error {
 	var table, column, other, otherColumn string
-	err := forEach(ctx, db, postgresTables, []any{&table, &other}, func() { d.Tables = append(d.Tables, &Table{Name: table, Other: other}) })
+	var isLater bool
+	err := forEach(ctx, db, postgresTables, []any{&table, &other, &isLater}, func() {
+		d.Tables = append(d.Tables, &Table{Name: table, Other: other, IsInLaterSchema: isLater})
+	})
 	if err != nil {
+		return err
+	}
+	if err := d.readSchemas(ctx, db); err != nil {
 		return err
 	}
 	var c Column
@@ -106,6 +121,15 @@ func (d *Database) readPostgres(ctx context.Context, db *sql.DB) error {
 	return forEach(ctx, db, postgresReferences, []any{&table, &column, &other, &otherColumn}, func() {
 		d.addReference(table, column, other, otherColumn)
 	})
+}
+
+func (d *Database) readSchemas(ctx context.Context, db *sql.DB) error {
+	var name, schema string
+	d.LaterSchemas = map[string]string{}
+	if err := forEach(ctx, db, postgresLaterTables, []any{&name, &schema}, func() { d.LaterSchemas[name] = schema }); err != nil {
+		return err
+	}
+	return forEach(ctx, db, postgresFunctions, []any{&name}, func() { d.Functions = append(d.Functions, name) })
 }
 
 func postgresType(name string) (Type, int) {

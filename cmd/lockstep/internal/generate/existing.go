@@ -26,6 +26,13 @@ var accountTables = slices.Concat([]string{"users", "sessions", "links", "browse
 // importTables begins the names of the starter's tables that have the files which users import.
 const importTables = "csv_import"
 
+// starterFunctions are the functions and the collation that the starter creates on PostgreSQL.
+var starterFunctions = []string{"fold", "has_words", "reader", "search_finds", "search_form", "search_is_ascii", "search_uses_hints"}
+
+// ownSchemaAdvice frees all names for the application on PostgreSQL.
+const ownSchemaAdvice = `give the application a schema of its own: run "CREATE SCHEMA myapp", ` +
+	`and put it first in DATABASE_URL, as in postgres://…?search_path=myapp,public`
+
 // existingTable is what a resource knows about a table that it has not created.
 type existingTable struct {
 	db    *catalog.Database
@@ -46,6 +53,9 @@ func planExisting(app *application, request request, migrations migrations) (add
 	}
 	if err := app.checkMigrationsFit(db, migrations); err != nil {
 		return addition{}, err
+	}
+	for table := range migrations.tables {
+		db.Hide(table) // as the first start will
 	}
 	r := &resource{access: request.access, Module: app.module, Many: request.name, HasPage: request.hasPage, tables: migrations.tables}
 	r.One = cmp.Or(request.singular, r.Many.singular())
@@ -81,29 +91,59 @@ func (app *application) readCatalog(table string) (*catalog.Database, error) {
 
 // checkMigrationsFit returns an error if the application has not started on a database yet, and could not do so.
 func (app *application) checkMigrationsFit(db *catalog.Database, m migrations) error {
-	var taken []string
-	for _, table := range slices.Sorted(maps.Keys(m.tables)) {
-		if found := db.Table(table); found != nil && (!db.IsPostgres || found.Name == table) {
-			taken = append(taken, table)
+	hasOwnVersions := slices.ContainsFunc(app.sources, func(f file) bool { return strings.Contains(string(f.content), "goose.WithTableName(") })
+	if hasStarted(db, m) && (hasOwnVersions || len(db.GooseVersions) > 0) {
+		return nil
+	}
+	if schema := db.LaterSchemas["lockstep_row_changes"]; schema != "" && schema == db.LaterSchemas["attempts"] {
+		return fmt.Errorf("the application has its tables in the schema %s, and would start again without any account in the first one: "+
+			"put %[1]s first in the search_path of DATABASE_URL", schema)
+	}
+	tables := slices.DeleteFunc(slices.Sorted(maps.Keys(m.tables)), func(table string) bool { return !db.InFirstSchema(table) })
+	functions := slices.DeleteFunc(slices.Clone(starterFunctions), func(function string) bool { return !slices.Contains(db.Functions, function) })
+	var cause, advice string
+	switch {
+	case len(tables) > 0:
+		cause = "its migrations create tables whose names are taken there: " + strings.Join(tables, ", ")
+		advice = "give the application's tables other names, in the folder migrations and in its SQL"
+	case len(db.GooseVersions) > 0 && !hasOwnVersions:
+		cause = "another program keeps its migrations in goose_db_version, so it would skip its own with the same numbers"
+		advice = `in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and change versionTable to that name`
+	case len(functions) > 0:
+		cause = "it would replace the functions or collations " + strings.Join(functions, ", ")
+	default:
+		return nil
+	}
+	if db.IsPostgres {
+		advice = ownSchemaAdvice
+	}
+	return fmt.Errorf("the application cannot start on this database, because %s; %s", cause, advice)
+}
+
+// hasStarted reports whether the database has the tables of the application's first start. Lockstep's tables alone may be those of
+// another program, so it also looks for attempts, a table of the accounts, unless the application has dropped that.
+func hasStarted(db *catalog.Database, m migrations) bool {
+	return db.InFirstSchema("lockstep_row_changes") && (db.InFirstSchema("attempts") || m.tables["attempts"] == nil)
+}
+
+// hiddenTables returns the tables of later schemas that have the name of one of the application's, each with its schema.
+func (r *resource) hiddenTables(db *catalog.Database) []string {
+	var hidden []string
+	for _, table := range slices.Sorted(maps.Keys(r.tables)) {
+		if schema := db.LaterSchemas[table]; schema != "" {
+			hidden = append(hidden, schema+"."+table)
 		}
 	}
-	hasStarted := db.Table("lockstep_row_changes") != nil && len(db.GooseVersions) > 0 && slices.Contains(taken, "attempts") == (m.tables["attempts"] != nil)
-	hasOwnVersions := slices.ContainsFunc(app.sources, func(f file) bool { return strings.Contains(string(f.content), "goose.WithTableName(") })
-	switch {
-	case hasStarted, hasOwnVersions && slices.Contains(taken, "attempts"):
-		return nil
-	case len(taken) > 0:
-		return fmt.Errorf("the application cannot start on this database, because its migrations create tables whose names are taken there: %s; "+
-			"give the application's tables other names, in the folder migrations and in its SQL", strings.Join(taken, ", "))
-	case len(db.GooseVersions) > 0 && !hasOwnVersions:
-		return fmt.Errorf("another program keeps its migrations in goose_db_version, so the application would skip its own with the same numbers: " +
-			`in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and use that name in its SELECT too`)
-	}
-	return nil
+	return hidden
 }
 
 // adopt finds the table, and refuses it if no screen can serve it.
 func (r *resource) adopt(db *catalog.Database, typed string) error {
+	for _, hidden := range r.hiddenTables(db) {
+		if _, table, _ := strings.Cut(hidden, "."); typed == table || typed == hidden {
+			return fmt.Errorf("%s can have no screen, because the application's own table %s hides it, and a screen names no schema", hidden, table)
+		}
+	}
 	t := db.Table(typed)
 	if t == nil {
 		return errNoTable(db, typed)
@@ -147,7 +187,8 @@ func errNoTable(db *catalog.Database, typed string) error {
 	case meant != "":
 		return fmt.Errorf("the database has no table %q: write --table %s", typed, forShell(meant))
 	case strings.Contains(typed, ".") && db.IsPostgres:
-		return fmt.Errorf("the database has no table %q: leave out the schema, and put it into the search_path of DATABASE_URL", typed)
+		return fmt.Errorf("the database has no table %q: leave out the schema, and add it to the end of the search_path in DATABASE_URL, "+
+			"as in search_path=public,sales; the first schema must stay first, because the application keeps its accounts there", typed)
 	case len(names) == 0:
 		return fmt.Errorf("the database has no table %q, and no other: set DATABASE_URL to the one that has it", typed)
 	}
@@ -288,6 +329,10 @@ func (r *resource) notesOnExisting() []string {
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of all rows of %s.", f.Name, f.Target.existing.words(), f.Target.Table))
 	}
 	notes = append(notes, e.notes...)
+	if hidden := r.hiddenTables(e.db); hidden != nil {
+		notes = append(notes, fmt.Sprintf("The application's own tables hide %s. A foreign key to one of these has no combobox.", strings.Join(hidden, ", ")),
+			"  If a trigger uses one, its function must name the schema, or have its own search_path.")
+	}
 	if !r.CanAdd() {
 		notes = append(notes, fmt.Sprintf("Users cannot add %s, because a new row needs what the form lacks: %s.", r.Many.Words(), strings.Join(e.lacking, ", ")),
 			"  Name such a column in the command, or give it a default.")

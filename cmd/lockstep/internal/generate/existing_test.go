@@ -176,6 +176,40 @@ func TestDatabaseOnWhichTheApplicationCouldNotStartIsRefused(t *testing.T) {
 	newFolder(t).refuses(line, "no such SQLite file")
 }
 
+func TestApplicationWithItsOwnSchemaAdoptsTablesBesideTakenNames(t *testing.T) {
+	f := newFolder(t).withPostgres(`CREATE SCHEMA myapp; CREATE FUNCTION fold(text) RETURNS text LANGUAGE sql RETURN 'mine'`)
+	address := os.Getenv("DATABASE_URL")
+	f.refuses("--shared --table orders orders", "would replace the functions or collations fold; give the application a schema")
+	runScript(t, "pgx", address, `CREATE TABLE goose_db_version AS SELECT 1 AS version_id;
+		CREATE TABLE users (id int PRIMARY KEY); CREATE TABLE notes (id int PRIMARY KEY);
+		CREATE TABLE orders (id serial PRIMARY KEY, name text, user_id int REFERENCES users, note_id int REFERENCES notes)`)
+	f.refuses("--shared --table orders orders", "notes, users; give the application a schema")
+
+	t.Setenv("DATABASE_URL", withSearchPath(t, address, "myapp,public"))
+	wantWords(t, f.adopt("--shared --table orders orders"), "hide public.notes, public.users")
+	if code := f.files()["orders.go"]; strings.Contains(code, "JOIN") {
+		t.Errorf("the screen joins a hidden table:\n%s", code)
+	}
+	f.refuses("--admin --table notes memos", "the application's own table notes hides it")
+	f.refuses("--admin --table sales.deals deals", "to the end of the search_path")
+
+	runScript(t, "pgx", address, `CREATE TABLE myapp.lockstep_row_changes (); CREATE TABLE myapp.attempts (); CREATE TABLE myapp.users ();
+		CREATE TABLE myapp.goose_db_version AS SELECT 1 AS version_id`)
+	f.adopt("--admin --table orders purchases")
+	f.refuses("--admin --table users people", "public.users can have no screen")
+	t.Setenv("DATABASE_URL", withSearchPath(t, address, "public,myapp"))
+	f.refuses("--admin --table orders sales", "put myapp first")
+}
+
+func withSearchPath(t *testing.T, address, path string) string {
+	parsed, err := url.Parse(address)
+	must(t, err)
+	query := parsed.Query()
+	query.Set("search_path", path)
+	parsed.RawQuery = query.Encode()
+	return parsed.String()
+}
+
 func TestErrorOfTheDatabaseHasNoPassword(t *testing.T) {
 	f := newFolder(t).withPostgres("SELECT 1")
 	address, err := url.Parse(os.Getenv("DATABASE_URL"))

@@ -33,13 +33,14 @@ const (
 )
 
 // createSimplify creates search_form on PostgreSQL. It nests one replace for each of the spellings, which is much faster than translate.
-// The signs ´ and ″ go first, because they would decompose into a space and into apostrophes.
+// The signs ´ and ″ go first, because they would decompose into a space and into apostrophes. A function with that name in a later schema
+// may be another program's.
 const createSimplify = `
 	DO $$ DECLARE
 		respelled text := 'replace(form, ''` + "и\u0306" + `'', ''й'')';
 		pair text;
 	BEGIN
-		IF to_regprocedure('search_form(text)') IS NOT NULL THEN
+		IF to_regprocedure(quote_ident(current_schema()) || '.search_form(text)') IS NOT NULL THEN
 			RETURN;
 		END IF;
 		FOREACH pair IN ARRAY string_to_array('` + spellings + `', ',') LOOP
