@@ -1,8 +1,11 @@
 package main
 
 import (
+	"database/sql"
+	"fmt"
 	"net/http"
 	"net/url"
+	"os"
 	"strings"
 	"testing"
 
@@ -119,4 +122,65 @@ func TestValuesOfOtherTypesDoNotBreakAnExistingTable(t *testing.T) {
 	want(t, "lines of the export", strings.Count(s.download(ada, "/orders.csv"), "\r\n") > 1, true)
 	ada.Get("/orders?edit=1").Form("dialog form").Fill("notes", "checked").Press("Save")
 	want(t, "stored", s.count(odd+` AND notes = 'checked'`), 1)
+}
+
+// otherProgram returns the address of a database on which the application has not started, and a connection to it.
+func otherProgram(t *testing.T, script string) (string, *sql.DB) {
+	address, driver := emptyDatabase(t), "sqlite"
+	if isPostgres(address) {
+		driver = "pgx"
+	}
+	db, err := sql.Open(driver, address)
+	must(t, err)
+	t.Cleanup(func() { must(t, db.Close()) })
+	_, err = db.Exec(script)
+	must(t, err)
+	return address, db
+}
+
+func answerOf(t *testing.T, db *sql.DB, query string) string {
+	var answer string
+	must(t, db.QueryRow(query).Scan(&answer))
+	return answer
+}
+
+const otherAccounts = `CREATE TABLE goose_db_version AS SELECT 1 AS version_id; CREATE TABLE users AS SELECT 'theirs' AS name`
+
+func TestFirstStartRefusesTheMigrationsOfAnotherProgram(t *testing.T) {
+	address, db := otherProgram(t, otherAccounts)
+	for range 2 { // the first attempt must leave nothing that passes for an earlier start
+		_, err := openDatabase(t.Context(), address)
+		want(t, fmt.Sprint(err), strings.Contains(fmt.Sprint(err), "another program keeps its migrations in goose_db_version"), true)
+	}
+	want(t, "versions", answerOf(t, db, `SELECT count(*) FROM goose_db_version`), "1")
+}
+
+func TestApplicationInItsOwnSchemaLeavesTakenNamesAlone(t *testing.T) {
+	if os.Getenv("TEST_DATABASE_URL") == "" {
+		t.Skip("only PostgreSQL has schemas")
+	}
+	address, db := otherProgram(t, `CREATE FUNCTION fold(text) RETURNS text LANGUAGE sql RETURN 'mine';
+		CREATE FUNCTION search_form(text) RETURNS text LANGUAGE sql RETURN 'mine'`)
+	_, err := openDatabase(t.Context(), address)
+	want(t, fmt.Sprint(err), strings.Contains(fmt.Sprint(err), "would replace another program's function"), true)
+
+	theirs := answerOf(t, db, `SELECT current_schema()`)
+	own := theirs + "_app"
+	_, err = db.Exec(otherAccounts + `; CREATE SCHEMA ` + own)
+	must(t, err)
+	t.Cleanup(func() {
+		_, err := db.Exec(`DROP SCHEMA ` + own + ` CASCADE`)
+		must(t, err)
+	})
+	s := openSiteOn(t, strings.Replace(address, theirs, own+","+theirs, 1))
+	ada := s.admin("ada")
+	list := ada.Get("/regions?q=nor")
+	_, err = db.Exec(`INSERT INTO "Sales Region" ("Code", "Name") VALUES ('n', 'Nörd')`)
+	must(t, err)
+	list.WaitText("tbody th a", "Nörd")
+	ada.Get("/regions/n?edit-row=1").Form("dialog form").Fill("name", "North").Press("Save")
+	list.WaitText("tbody th a", "North")
+	const kept = `SELECT concat_ws(' ', fold(''), search_form(''), (SELECT name FROM users), (SELECT count(*) FROM goose_db_version))`
+	want(t, "the other program's", answerOf(t, db, kept), "mine mine theirs 1")
+	want(t, "Lockstep's tables in its schema", answerOf(t, db, `SELECT to_regclass('lockstep_row_changes') IS NOT NULL`), "false")
 }

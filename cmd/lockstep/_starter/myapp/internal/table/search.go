@@ -14,6 +14,9 @@ import (
 // CreateFold creates the functions and the collation that this package needs on PostgreSQL, unless the database has them.
 const CreateFold = createFold + ";" + createSimplify + ";" + createFinds + ";" + createCollation
 
+// PostgresFunctions are the names of what CreateFold creates.
+var PostgresFunctions = []string{"fold", "has_words", "reader", "search_finds", "search_form", "search_is_ascii", "search_uses_hints"}
+
 const (
 	// maxWords limits the work for each row. Further words are ignored.
 	maxWords = 25
