@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/myapp/internal/table"
 )
 
 // These tests use the screens that --table has given to the tables of cmd/lockstep/testdata/existing.sql.
@@ -108,6 +110,24 @@ func TestExistingTableExplainsItsConstraints(t *testing.T) {
 	form = ada.Get("/orders?edit=1").Form("dialog form")
 	form.Fill("quantity", "8").Press("Save")
 	want(t, "trigger", form.Alert(), "Nothing was changed, because the database does not allow these values.")
+}
+
+func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
+	s, ada := siteWithUntidyOrder(t)
+	s.exec(`CREATE TABLE depots (region varchar(12) REFERENCES "Sales Region" ON DELETE CASCADE); INSERT INTO depots VALUES ('delete')`)
+	s.exec(`CREATE TABLE maps (region varchar(20) REFERENCES "Sales Region" ("Name") ON DELETE SET NULL); INSERT INTO maps VALUES ('South')`)
+	south := []string{"~64elete"}
+	form := ada.Get("/regions").Form("#selection").Fill("ids", south...)
+	form.Press("Delete")
+	want(t, "alert", form.Alert(), "Nothing was deleted, because “South” is still used in Depots, and “South” is still used in Maps.")
+	want(t, "rows that use it", s.count(`depots`)+s.count(`maps WHERE region = 'South'`), 2)
+
+	cascading := table.New[Region](table.Def{Name: "Sales Region", Alias: "r", Key: table.TextKey, AllowsCascade: true})
+	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error {
+		_, err := cascading.Delete(t.Context(), tx, south)
+		return err
+	}))
+	want(t, "rows after the cascade", s.count(`depots`)+s.count(`maps WHERE region = 'South'`), 0)
 }
 
 func TestValuesOfOtherTypesDoNotBreakAnExistingTable(t *testing.T) {

@@ -49,18 +49,21 @@ func (l *layout[T]) adaptToExisting() {
 	}
 }
 
-// lockExisting runs no UPDATE, which would fire the table's triggers. On SQLite, a transaction that may write has the lock of the
-// whole database from its start.
-func (r Rows[T]) lockExisting(ctx context.Context, tx *sql.Tx, id string) (none T, _ error) {
+// lockOnPostgres locks rows until the transaction ends. On SQLite, a transaction that may write has the lock of the whole database from
+// its start.
+func (r Rows[T]) lockOnPostgres(ctx context.Context, tx *sql.Tx, ids []string, clause string) error {
 	isPostgres, err := isPostgres(ctx, tx)
-	if err != nil {
-		return none, err
-	}
 	if isPostgres {
-		q := r.among([]string{id})
-		if _, err := tx.ExecContext(ctx, "SELECT FROM "+r.aliased()+" WHERE "+q.where()+" FOR NO KEY UPDATE", q.args...); err != nil {
-			return none, err
-		}
+		q := r.among(ids)
+		_, err = tx.ExecContext(ctx, "SELECT FROM "+r.aliased()+" WHERE "+q.where()+" "+clause, q.args...)
+	}
+	return err
+}
+
+// lockExisting runs no UPDATE, which would fire the table's triggers.
+func (r Rows[T]) lockExisting(ctx context.Context, tx *sql.Tx, id string) (none T, _ error) {
+	if err := r.lockOnPostgres(ctx, tx, []string{id}, "FOR NO KEY UPDATE"); err != nil {
+		return none, err
 	}
 	row, err := r.Read(ctx, tx, id)
 	if err == nil && r.idOf(row) == "" {
@@ -163,26 +166,11 @@ func isRefusal(err error) bool {
 	return ok && e.Code()&0xff == sqlite3.SQLITE_CONSTRAINT
 }
 
-// errDeferredUse stands for the error that a deferred foreign key would cause at the commit, where it cannot be explained.
-var errDeferredUse = errors.New(foreignKey + " constraint failed")
-
-// checkDeferredUse returns errDeferredUse if a row still refers to one of the ids, whose rows are deleted.
-func (r Rows[T]) checkDeferredUse(ctx context.Context, tx *sql.Tx, ids []string) error {
-	referrers, err := r.referrers(ctx, tx)
-	if err != nil {
+// checkDeletable refuses rows that are in use, before they are deleted. The database would not refuse a cascade, and would refuse a
+// deferred foreign key only at the commit, where it cannot be explained.
+func (r Rows[T]) checkDeletable(ctx context.Context, tx *sql.Tx, ids []string) error {
+	if err := r.lockOnPostgres(ctx, tx, ids, "FOR UPDATE"); err != nil { // no row can begin to refer to them
 		return err
 	}
-	for _, by := range referrers {
-		q := Query{Select: "true", From: by.From}
-		among := " IN " + q.bindIDs(r.def.Key, ids)
-		q.Where(strings.ReplaceAll(by.Columns, ",", among+" OR ") + among)
-		isUsed, err := ReadOne(ctx, tx, q, scanValue[bool])
-		if err != nil {
-			return err
-		}
-		if isUsed {
-			return errDeferredUse
-		}
-	}
-	return nil
+	return r.checkUnused(ctx, tx, ids)
 }

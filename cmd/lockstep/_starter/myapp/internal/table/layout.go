@@ -55,6 +55,8 @@ type Def struct {
 	NewID       NewID
 	Fill        Fill
 	Constraints Constraints
+	// AllowsCascade lets Delete run the ON DELETE actions of other tables, which delete or change their rows.
+	AllowsCascade bool
 
 	isOfLines bool // a form sends the id
 }

@@ -211,6 +211,11 @@ func (r Rows[T]) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments 
 // Delete deletes the rows that have one of the ids, and returns their number. If one is in use, it deletes none, and the error tells
 // the user which row that is, and what uses it.
 func (r Rows[T]) Delete(ctx context.Context, tx *sql.Tx, ids []string) (int64, error) {
+	if r.isExisting() {
+		if err := r.checkDeletable(ctx, tx, ids); err != nil {
+			return 0, err
+		}
+	}
 	if err := r.noteFiles(ctx, tx, ids, r.columns); err != nil {
 		return 0, err
 	}
@@ -220,9 +225,6 @@ func (r Rows[T]) Delete(ctx context.Context, tx *sql.Tx, ids []string) (int64, e
 	}
 	q := r.among(ids)
 	count, err := write(ctx, tx, "DELETE FROM "+r.aliased()+" WHERE "+q.where(), q.args)
-	if count > 0 && r.isExisting() {
-		err = r.checkDeferredUse(ctx, tx, ids)
-	}
 	if violationOf(err).kind == foreignKey {
 		if _, err := tx.ExecContext(ctx, `ROLLBACK TO before_delete`); err != nil {
 			return 0, err
