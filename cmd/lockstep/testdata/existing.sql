@@ -10,8 +10,10 @@ CREATE TABLE "Clerk" (
 	"LastName"    text NOT NULL,
 	"ReportsTo"   int REFERENCES clerk,
 	password_hash text,
+	hired         datetime,
 	updated_at    datetime NOT NULL
 );
+INSERT INTO "Clerk" VALUES (1, 'Ann', 'Lee', NULL, NULL, 1767322000000, '2026-01-02 03:04:05');
 CREATE TABLE "Order" (
 	"OrderID"      integer PRIMARY KEY,
 	"Region"       varchar(12) REFERENCES "Sales Region",

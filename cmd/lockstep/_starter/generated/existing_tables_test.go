@@ -130,6 +130,16 @@ func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
 	want(t, "rows after the cascade", s.count(`depots`)+s.count(`maps WHERE region = 'South'`), 0)
 }
 
+func TestUnixMillisecondsAreShownAsATime(t *testing.T) {
+	if os.Getenv("TEST_DATABASE_URL") != "" {
+		t.Skip("only SQLite stores a number in a column of times")
+	}
+	s := openSite(t)
+	s.exec(`INSERT INTO "Clerk" VALUES (1, 'Ann', 'Lee', NULL, NULL, 1767322000000, '2026-01-02 03:04:05')`)
+	export := s.download(s.admin("ada"), "/clerks.csv")
+	want(t, export, strings.Contains(export, "2026-01-02 02:46:40"), true)
+}
+
 func TestValuesOfOtherTypesDoNotBreakAnExistingTable(t *testing.T) {
 	s, ada := siteWithUntidyOrder(t)
 	if isPostgres(s.config.databaseURL) {

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/pgaddress"
 )
 
-// sampledRows is the number of rows in which Read looks for line breaks.
+// sampledRows is the number of rows in which Read looks at the values.
 const sampledRows = 1000
 
 // Database has the tables and views that a statement finds without the name of a schema.
@@ -35,9 +35,11 @@ type Table struct {
 	PrimaryKey []*Column
 
 	IsInLaterSchema bool
+	Flaw            string // why writing to it would fail or lose data, as the rest of a sentence that begins with its name
 }
 
-// Read returns the definitions in the database at an address of package sqldb. It sets HasLineBreaks only in the table named sampled.
+// Read returns the definitions in the database at an address of package sqldb. Only in the table named sampled, it looks for a
+// Flaw, and at the stored values.
 func Read(ctx context.Context, address, sampled string) (*Database, error) {
 	d := &Database{IsPostgres: pgaddress.IsURL(address)}
 	open, readTables := openSQLite, d.readSQLite
@@ -56,7 +58,7 @@ func Read(ctx context.Context, address, sampled string) (*Database, error) {
 		return nil, fmt.Errorf("read goose_db_version: %w", err)
 	}
 	if table := d.Table(sampled); table != nil {
-		if err := table.findLineBreaks(ctx, db); err != nil {
+		if err := d.inspect(ctx, db, table); err != nil {
 			return nil, fmt.Errorf("read %s: %w", table.Name, err)
 		}
 	}
@@ -150,18 +152,31 @@ func (d *Database) readGooseVersions(ctx context.Context, db *sql.DB) error {
 	})
 }
 
-func (t *Table) findLineBreaks(ctx context.Context, db *sql.DB) error {
+func (d *Database) inspect(ctx context.Context, db *sql.DB, t *Table) error {
 	for _, c := range t.Columns {
-		if c.Type != Text {
-			continue
+		var err error
+		switch {
+		case c.Type == Text:
+			c.HasLineBreaks, err = c.hasSample(ctx, db, "value LIKE '%\n%'")
+		case !d.IsPostgres && (c.Type == Date || c.Type == DateTime):
+			err = c.findTimeFormat(ctx, db)
 		}
-		sample := fmt.Sprintf("SELECT %s AS value FROM %s LIMIT %d", Quote(c.Name), Quote(t.Name), sampledRows)
-		statement := "SELECT EXISTS (SELECT 1 FROM (" + sample + ") AS sample WHERE value LIKE '%\n%')"
-		if err := db.QueryRowContext(ctx, statement).Scan(&c.HasLineBreaks); err != nil {
+		if err != nil {
 			return err
 		}
 	}
-	return nil
+	if d.IsPostgres || t.Other != "" {
+		return nil
+	}
+	return t.findSQLiteFlaw(ctx, db)
+}
+
+// hasSample reports whether one of the column's first values meets a condition, in which it has the name value.
+func (c *Column) hasSample(ctx context.Context, db *sql.DB, condition string) (bool, error) {
+	sample := fmt.Sprintf("SELECT %s AS value FROM %s LIMIT %d", Quote(c.Name), Quote(c.Table.Name), sampledRows)
+	var found bool
+	err := db.QueryRowContext(ctx, "SELECT EXISTS (SELECT 1 FROM ("+sample+") AS sample WHERE "+condition+")").Scan(&found)
+	return found, err
 }
 
 // forEach scans each row of a statement into the targets, and then calls use.

@@ -44,6 +44,7 @@ type Column struct {
 	IsComputed    bool // from other columns
 	IsCounter     bool // the database numbers the rows
 	HasLineBreaks bool // in a stored value
+	HasOwnFormat  bool // on SQLite, a stored day or time is not written as an edit would write it
 
 	Refers      *Column  // by a foreign key of this column alone
 	Constraints []string // on PostgreSQL, the names of the checks and unique indexes of this column alone

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"net/url"
 	"os"
+	"regexp"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
@@ -33,6 +34,12 @@ const (
 		GROUP BY t.name, k.id HAVING count(*) = 1`
 )
 
+var (
+	quotedOrComment = regexp.MustCompile(`(?s)'[^']*'|"[^"]*"|\[[^\]]*\]|--[^\n]*|/\*.*?\*/`)
+	silentConflict  = regexp.MustCompile(`(?i)\bON\s+CONFLICT\s+(REPLACE|IGNORE)\b`)
+	brokenReference = regexp.MustCompile(`(?:no such table|foreign key mismatch)[^(]*`)
+)
+
 func openSQLite(_ context.Context, address string) (*sql.DB, error) {
 	file, err := sqlite.File(address)
 	if err != nil {
@@ -41,7 +48,7 @@ func openSQLite(_ context.Context, address string) (*sql.DB, error) {
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
 		return nil, errors.New("there is no such SQLite file: set DATABASE_URL to the database that has the table")
 	}
-	options := "mode=ro&_pragma=busy_timeout(5000)"
+	options := "mode=ro&_pragma=busy_timeout(5000)&_pragma=foreign_keys(1)"
 	if isClosedWAL(file) {
 		options += "&immutable=1" // otherwise SQLite would create the log and its index, and leave them behind
 	}
@@ -94,6 +101,43 @@ func (d *Database) readSQLite(ctx context.Context, db *sql.DB) error {
 	return forEach(ctx, db, sqliteReferences, []any{&table, &column, &other, &otherColumn}, func() {
 		d.addReference(table, column, other, otherColumn)
 	})
+}
+
+// findSQLiteFlaw looks for the definitions that SQLite accepts, although they make a form fail or lose data.
+func (t *Table) findSQLiteFlaw(ctx context.Context, db *sql.DB) error {
+	var definition string
+	if err := db.QueryRowContext(ctx, `SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = $1`, t.Name).Scan(&definition); err != nil {
+		return err
+	}
+	if found := silentConflict.FindStringSubmatch(quotedOrComment.ReplaceAllString(definition, " ")); found != nil {
+		t.Flaw = "has ON CONFLICT " + strings.ToUpper(found[1]) + ", so a save could delete another row or be lost, without a message"
+		return nil
+	}
+	// EXPLAIN only compiles the statement. Its other errors do not count: they may be about a function that the application has.
+	_, err := db.ExecContext(ctx, "EXPLAIN INSERT INTO "+Quote(t.Name)+" DEFAULT VALUES")
+	if cause := brokenReference.FindString(fmt.Sprint(err)); cause != "" {
+		t.Flaw = "has a broken foreign key or trigger (" + strings.TrimSpace(cause) + "), so SQLite would refuse each new row"
+	}
+	return nil
+}
+
+// findTimeFormat sets HasOwnFormat. A column of Unix milliseconds also becomes an Instant.
+func (c *Column) findTimeFormat(ctx context.Context, db *sql.DB) error {
+	// An edit writes 2026-01-02, or 2026-01-02 03:04:05. A stored time may also have a fraction.
+	isUsual := "value IS date(value)"
+	if c.Type == DateTime {
+		isUsual = "substr(value, 1, 19) IS datetime(substr(value, 1, 19)) AND substr(value, 20) NOT GLOB '*[^.0-9]*'"
+	}
+	var err error
+	if c.HasOwnFormat, err = c.hasSample(ctx, db, "value <> '' AND NOT ("+isUsual+")"); err != nil {
+		return err
+	}
+	// As seconds, such a number would be after the year 5000.
+	hasMilliseconds, err := c.hasSample(ctx, db, "typeof(value) = 'integer' AND value BETWEEN 1e11 AND 1e13")
+	if hasMilliseconds {
+		c.Type = Instant
+	}
+	return err
 }
 
 // sqliteType follows SQLite's rules of affinity, after the names that mean more than those. All its numbers have 64 bits.

@@ -154,6 +154,8 @@ func (r *resource) adopt(db *catalog.Database, typed string) error {
 		return fmt.Errorf("the table %s belongs to Lockstep, to goose or to the application's accounts and files, and a screen must not change it", t.Name)
 	case t.Other != "":
 		return fmt.Errorf("%s is %s: a screen needs a whole table, whose rows it can change and follow", t.Name, t.Other)
+	case t.Flaw != "":
+		return fmt.Errorf("%s %s: change its definition first", t.Name, t.Flaw)
 	case !isUsableTable(t.Name):
 		return fmt.Errorf("a live query cannot follow the table %q: its name must have at most 63 bytes, and none of %s", t.Name, unusableInTable)
 	case private != "" && r.isMigrated(t):
@@ -303,7 +305,7 @@ func (e *existingTable) decideNewID() bool {
 // and the current time.
 func (e *existingTable) fill(c *catalog.Column) {
 	switch {
-	case !isUsableColumn(c.Name):
+	case !isUsableColumn(c.Name), c.HasOwnFormat:
 	case isAutomaticTime(c):
 		e.Fill[c.Name] = "CURRENT_TIMESTAMP"
 	case c.Declared == "tsvector":

@@ -156,6 +156,30 @@ func TestTableThatNoScreenCanServeIsRefusedWithItsCause(t *testing.T) {
 	})
 }
 
+func TestSQLiteTableThatWouldLoseOrRefuseRowsIsRefused(t *testing.T) {
+	f := newFolder(t).withSQLite(`
+		CREATE TABLE tags (id integer PRIMARY KEY, name text UNIQUE ON CONFLICT REPLACE);
+		CREATE TABLE codes (id integer PRIMARY KEY, name text, UNIQUE (name) on conflict ignore);
+		CREATE TABLE items (id integer PRIMARY KEY, old_id integer REFERENCES gone (id));
+		CREATE TABLE parts (id integer PRIMARY KEY, old_id integer REFERENCES items (old_id));
+		CREATE TABLE rules (id integer PRIMARY KEY, name text DEFAULT 'on conflict ignore' /* ON CONFLICT REPLACE */)`)
+	f.refuses("--shared --table tags tags", "tags has ON CONFLICT REPLACE")
+	f.refuses("--shared --table codes codes", "codes has ON CONFLICT IGNORE")
+	f.refuses("--shared --table items items", "no such table: main.gone")
+	f.refuses("--shared --table parts parts", "foreign key mismatch")
+	f.adopt("--shared --table rules rules")
+}
+
+func TestSQLiteTimeInAnotherFormatIsOnlyShown(t *testing.T) {
+	f := newFolder(t).withSQLite(`
+		CREATE TABLE visits (id integer PRIMARY KEY, zoned datetime, millis datetime, dotted date, plain datetime, day date, updated_at datetime NOT NULL);
+		INSERT INTO visits VALUES (1, '2026-01-02T03:04:05.678+02:00', 1767322000000, '02.01.2026', '2026-01-02 03:04:05.678', '2026-01-02', 1767322000000),
+			(2, NULL, NULL, NULL, '', NULL, 1767322000000)`)
+	wantWords(t, f.adopt("--shared --table visits visits"), "zoned is only shown, because an edit would not keep the format",
+		"millis is only shown", "dotted is only shown", "a new row needs what the form lacks: updated_at")
+	wantWords(t, f.files()["visits.templ"], `ReadOnlyField("Zoned"`, `ReadOnlyField("Millis (UTC)"`, `Field("Plain", "plain"`, `Field("Day", "day"`)
+}
+
 func TestAccountsOfTheApplicationGetNoScreen(t *testing.T) {
 	started := `CREATE TABLE lockstep_row_changes (n integer); CREATE TABLE goose_db_version AS SELECT 1 AS version_id;`
 	for _, name := range []string{"001_accounts", "002_notes"} {

@@ -66,6 +66,8 @@ func reasonToOnlyShow(c *catalog.Column, isReference bool) string {
 		return ""
 	case c.IsCounter:
 		return "the database numbers it"
+	case c.HasOwnFormat:
+		return "an edit would not keep the format of its stored values"
 	case isAutomaticTime(c):
 		return "it records when the row was written"
 	case kindsOfTypes[c.Type] == "":
@@ -110,7 +112,7 @@ func (f *field) adaptKind() {
 	c := f.stored.column
 	kindName := kindsOfTypes[c.Type]
 	switch {
-	case kindName == "" || c.Type == catalog.Enum && f.stored.isReadOnly:
+	case kindName == "", c.Type == catalog.Enum && f.stored.isReadOnly, c.HasOwnFormat && c.Type != catalog.Instant:
 		f.stored.expression = "CAST(" + f.Qualified() + " AS text)"
 		kindName = "string"
 	case c.Type == catalog.Text && isLongText(c) && !f.stored.isReadOnly:

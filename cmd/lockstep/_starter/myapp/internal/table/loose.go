@@ -62,6 +62,8 @@ func (f looseField) inUTC(stored any) any {
 	switch stored := stored.(type) {
 	case time.Time:
 		return stored.UTC()
+	case int64: // on SQLite
+		return time.UnixMilli(stored).UTC()
 	case string:
 		return strings.TrimSuffix(stored, utcOffset)
 	}
