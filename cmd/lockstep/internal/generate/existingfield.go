@@ -216,25 +216,53 @@ func (f *field) storedDeclaration() string {
 	if c == nil {
 		return declare(f.Name, "string", s.expression, `fieldtag:"title,search,sort" form:"server"`)
 	}
-	isText := f.kind.goType == "string"
-	written := joinWords(
-		textIf(!s.isReadOnly && c.Type == catalog.Text && !f.IsReference(), strings.TrimSuffix(f.kind.fieldtags, ",search")),
-		textIf(!s.isReadOnly && isText && !c.IsNotNull, "null"), textIf(f.usesDefault(), "default"),
-		textIf(!s.isReadOnly && f.isKey(), "once"), textIf(s.isReadOnly && s.expression == "", "read"),
-		textIf(c.Type == catalog.Instant, "utc"), textIf(c.IsPadded, "padded"), textIf(c.Type == catalog.Float && c.Bits == 32, "real"),
-	)
+	written := f.storageTags()
 	isKeyTitle := f.of.Title().isKey() // then users know a row by what it refers to
 	isSearched := isTitle || c.Type == catalog.Text && !f.IsReference() && !isSecret(c) || f.IsReference() && isKeyTitle
 	shown := joinWords(textIf(isSearched, "search"), textIf(f.IsSorted(), "sort"), "export")
 	label := fmt.Sprintf(" label:%q", s.label)
 	ownLabel := textIf(s.label != capitalize(strings.ReplaceAll(string(f.Name), "_", " ")), label)
+	title := textIf(isTitle, "title")
 	if f.IsReference() {
-		return declare(f.Column(), "string", dbTagOf(c), textIf(written != "", fmt.Sprintf("fieldtag:%q", written))+label) + "\n" +
-			declare(f.Name, "string", f.Target.Label(f.Target.Alias+"."), fmt.Sprintf(`fieldtag:%q%s form:"server"`, joinWords(textIf(isTitle, "title"), shown), ownLabel))
+		idTags := label
+		if written != "" {
+			idTags = fmt.Sprintf("fieldtag:%q%s", written, label)
+		}
+		labelTags := fmt.Sprintf(`fieldtag:%q%s form:"server"`, joinWords(title, shown), ownLabel)
+		return declare(f.Column(), "string", dbTagOf(c), idTags) + "\n" + declare(f.Name, "string", f.Target.Label(f.Target.Alias+"."), labelTags)
 	}
 	goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
-	tags := fmt.Sprintf("fieldtag:%q%s ", joinWords(textIf(isTitle, "title"), written, shown), ownLabel)
-	return declare(f.Name, goType, cmp.Or(s.expression, dbTagOf(c)), tags+cmp.Or(textIf(s.isReadOnly, `form:"server"`), f.kind.tags))
+	formTags := f.kind.tags
+	if s.isReadOnly {
+		formTags = `form:"server"`
+	}
+	tags := fmt.Sprintf("fieldtag:%q%s %s", joinWords(title, written, shown), ownLabel, formTags)
+	return declare(f.Name, goType, cmp.Or(s.expression, dbTagOf(c)), tags)
+}
+
+// storageTags returns the fieldtags that say how the field's column is written and read.
+func (f *field) storageTags() string {
+	c := f.stored.column
+	format := joinWords(
+		textIf(c.Type == catalog.Instant, "utc"),
+		textIf(c.IsPadded, "padded"),
+		textIf(c.Type == catalog.Float && c.Bits == 32, "real"),
+	)
+	if f.stored.isReadOnly {
+		return joinWords(textIf(f.stored.expression == "", "read"), format)
+	}
+	return joinWords(
+		textIf(c.Type == catalog.Text && !f.IsReference(), strings.TrimSuffix(f.kind.fieldtags, ",search")),
+		textIf(f.kind.goType == "string" && !c.IsNotNull, "null"),
+		textIf(f.usesDefault(), "default"),
+		textIf(f.isKey(), "once"),
+		format,
+	)
+}
+
+// isChosen reports whether users choose the field's value, and do not type it.
+func (f *field) isChosen() bool {
+	return f.IsReference() || f.stored.column.Type == catalog.Enum || f.stored.column.Type == catalog.Bool
 }
 
 func joinWords(words ...string) string {
@@ -255,8 +283,17 @@ func (f *field) storedChecks() []string {
 	isPlainText := c.Type == catalog.Text && !f.IsReference()
 	isRequired := !f.mayBeEmpty() && (f.IsOptional || !isPointer) // a checkbox always has a value
 	if isRequired && (!isPlainText || f.usesDefault()) {
-		verb := cmp.Or(textIf(f.IsReference() || c.Type == catalog.Enum || c.Type == catalog.Bool, "Choose"), "Enter")
-		add(textIf(f.usesDefault(), `in.ID == "" || `)+in+" != "+cmp.Or(textIf(isPointer, "nil"), `""`), "missing", verb+" a value.")
+		isFilled, text := in+` != ""`, "Enter a value."
+		if isPointer {
+			isFilled = in + " != nil"
+		}
+		if f.usesDefault() { // a new row gets the default
+			isFilled = `in.ID == "" || ` + isFilled
+		}
+		if f.isChosen() {
+			text = "Choose a value."
+		}
+		add(isFilled, "missing", text)
 	}
 	switch limit := cmp.Or(c.Length, map[string]int{"string": maxLine, "text": maxLines}[f.kind.name]); {
 	case f.IsReference():
@@ -271,8 +308,12 @@ func (f *field) storedChecks() []string {
 	case c.Type == catalog.Enum:
 		add(fmt.Sprintf(`%s == "" || slices.Contains(%s, %[1]s)`, in, f.Variable()), "unknown", "Choose one of the values.")
 	case c.Type == catalog.Decimal && c.Precision > 0:
+		decimals := "none"
+		if c.Scale > 0 {
+			decimals = strconv.Itoa(c.Scale)
+		}
 		add(fmt.Sprintf("%s.Fits(%d, %d)", in, c.Precision, c.Scale), "digits", fmt.Sprintf("Enter at most %s before the decimal mark, and %s after it.",
-			counted(c.Precision-c.Scale, "digit"), cmp.Or(textIf(c.Scale == 0, "none"), strconv.Itoa(c.Scale))))
+			counted(c.Precision-c.Scale, "digit"), decimals))
 	}
 	if c.Type == catalog.Decimal && !f.of.Existing.db.IsPostgres && (c.Precision == 0 || c.Precision > exactDigits) {
 		add(fmt.Sprintf("%s.Digits() <= %d", in, exactDigits), "digits", "Enter at most "+counted(exactDigits, "digit")+".")
@@ -297,15 +338,17 @@ func (f *field) storedInput() string {
 		return shown
 	}
 	constant, isConstant := c.Constant()
-	input := f.expand(strings.TrimSuffix(cmp.Or(f.kind.optional.input, f.kind.required.input), "$required"))
-	isChosen := f.IsReference() || c.Type == catalog.Enum || c.Type == catalog.Bool
+	template := cmp.Or(f.kind.optional.input, f.kind.required.input)
+	input := f.expand(strings.TrimSuffix(template, "$required"))
+	hasEmptyDefault := isConstant && constant == ""
 	switch {
 	case c.Type == catalog.Bool && !f.IsOptional:
 		input = f.expand(f.kind.required.input)
 	case !f.mayBeEmpty() && (!f.usesDefault() || f.Initial() != ""):
 		input += ", ui.Required"
-	case f.usesDefault() && !isChosen && (constant != "" || !isConstant):
-		input += textIf(!f.mayBeEmpty(), ", ui.Required") + fmt.Sprintf(", ui.Default(row.ID, %q)", cmp.Or(constant, "Automatic"))
+	case f.usesDefault() && !f.isChosen() && !hasEmptyDefault:
+		input += textIf(!f.mayBeEmpty(), ", ui.Required")
+		input += fmt.Sprintf(", ui.Default(row.ID, %q)", cmp.Or(constant, "Automatic"))
 	}
 	first := f.of.fieldsWhere(func(f *field) bool { return !f.stored.isReadOnly })[0]
 	isWide := f.kind.isWide || f == f.of.Title()

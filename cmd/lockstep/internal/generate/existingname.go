@@ -130,10 +130,13 @@ func namingColumns(t *catalog.Table, columns []*catalog.Column) []*catalog.Colum
 		return nil
 	}
 	person := slices.Concat(first("(first|given|fore)_?name", false), first("(last|family|sur)_?name", false))
+	if len(person) < 2 {
+		person = nil
+	}
 	one := string(nameOf(t.Name).singular())
 	for _, found := range [][]*catalog.Column{
 		first("name|(full|display)_?name|"+one+"_?name", false),
-		person[:len(person)/2*2], // both or none
+		person,
 		first("title|subject|label|"+one+"(_?title)?", false),
 		first(".*_(name|title)|username|email|code|number|sku", true),
 		first(".*", true),
