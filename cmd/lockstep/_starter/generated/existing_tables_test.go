@@ -168,7 +168,7 @@ func otherProgram(t *testing.T, script string) (string, *sql.DB) {
 	return address, db
 }
 
-func answerOf(t *testing.T, db *sql.DB, query string) string {
+func queryText(t *testing.T, db *sql.DB, query string) string {
 	var answer string
 	must(t, db.QueryRow(query).Scan(&answer))
 	return answer
@@ -182,7 +182,7 @@ func TestFirstStartRefusesTheMigrationsOfAnotherProgram(t *testing.T) {
 		_, err := openDatabase(t.Context(), address)
 		want(t, fmt.Sprint(err), strings.Contains(fmt.Sprint(err), "another program keeps its migrations in goose_db_version"), true)
 	}
-	want(t, "versions", answerOf(t, db, `SELECT count(*) FROM goose_db_version`), "1")
+	want(t, "versions", queryText(t, db, `SELECT count(*) FROM goose_db_version`), "1")
 }
 
 func TestApplicationInItsOwnSchemaLeavesTakenNamesAlone(t *testing.T) {
@@ -194,7 +194,7 @@ func TestApplicationInItsOwnSchemaLeavesTakenNamesAlone(t *testing.T) {
 	_, err := openDatabase(t.Context(), address)
 	want(t, fmt.Sprint(err), strings.Contains(fmt.Sprint(err), "would replace another program's function"), true)
 
-	theirs := answerOf(t, db, `SELECT current_schema()`)
+	theirs := queryText(t, db, `SELECT current_schema()`)
 	own := theirs + "_app"
 	_, err = db.Exec(otherAccounts + `; CREATE SCHEMA ` + own)
 	must(t, err)
@@ -211,6 +211,6 @@ func TestApplicationInItsOwnSchemaLeavesTakenNamesAlone(t *testing.T) {
 	ada.Get("/regions/n?edit-row=1").Form("dialog form").Fill("name", "North").Press("Save")
 	list.WaitText("tbody th a", "North")
 	const kept = `SELECT concat_ws(' ', fold(''), search_form(''), (SELECT name FROM users), (SELECT count(*) FROM goose_db_version))`
-	want(t, "the other program's", answerOf(t, db, kept), "mine mine theirs 1")
-	want(t, "Lockstep's tables in its schema", answerOf(t, db, `SELECT to_regclass('lockstep_row_changes') IS NOT NULL`), "false")
+	want(t, "the other program's", queryText(t, db, kept), "mine mine theirs 1")
+	want(t, "Lockstep's tables in its schema", queryText(t, db, `SELECT to_regclass('lockstep_row_changes') IS NOT NULL`), "false")
 }

@@ -66,7 +66,7 @@ func checkFirstStart(ctx context.Context, address string) error {
 	if err != nil || !hasVersions {
 		return err
 	}
-	advice := `in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and change versionTable to that name`
+	advice := `in migrate.go, change versionTable to "app_migrations", and pass it to goose.NewProvider with the option goose.WithTableName`
 	if isPostgres(address) {
 		advice = ownSchemaAdvice
 	}
