@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 
-	"example.com/myapp/internal/table"
+	"example.com/generated/internal/table"
 )
 
 // These tests use the screens that --table has given to the tables of cmd/lockstep/testdata/existing.sql.
