@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -39,6 +40,9 @@ var checkedResources = []string{
 // which the guide's code depends on.
 var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
 
+// sameForAllFields matches the generated tests of resources that products and deals stand for.
+var sameForAllFields = regexp.MustCompile(`^TestOnly(Users|Members)CanUse\w+s$|^TestSelected\w+AreDeleted$|^TestEditsOfOne`)
+
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	t.Parallel()
 	s := newShell(t)
@@ -47,9 +51,10 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	starterTests := s.testsIn("*_test.go")
 	s.followPage(strings.ReplaceAll(readFile(t, "../../docs/guide/teams.md"), "example.com/myapp", "example.com/generated"))
 	must(t, manualtest.Files{"guide_test.go": readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")}.Write(s.dir))
-	s.followPage(otherNames.Replace(readFile(t, "../../docs/guide/related-records.md")))
-	s.run("rm customers_test.go invoices_test.go services_test.go && make generate") // clients and deals have the same tests
+	s.run("rm customers_test.go invoices_test.go") // clients and deals have the same tests
 	earlierTests := s.testsIn("*_test.go")
+	s.followPage(otherNames.Replace(readFile(t, "../../docs/guide/related-records.md")))
+	s.run("rm composers_test.go services_test.go && make generate") // related_test.go covers these
 	seed := seedtest.Seed(t)
 	s.env["LOCKSTEP_TEST_SEED"], s.env["LOCKSTEP_TEST_FULL"] = fmt.Sprint(seed), os.Getenv("LOCKSTEP_TEST_FULL")
 	actors := []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}
@@ -59,11 +64,15 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	}
 	s.adoptExistingTables()
 	// Each test creates all tables, so their time grows with the square of the resources. All have their tests from one template, so
-	// outside of "make full", only two resources run them on both databases. The other tests take turns.
+	// outside of "make full", only two resources run them on both databases. The other tests take turns, or are left out if no field matters to them.
 	onBoth := slices.Concat(earlierTests, s.testsIn("products_test.go deals_test.go"))
 	skipped := [2][]string{slices.Clone(starterTests), slices.Clone(starterTests)}
 	for i, name := range s.testsIn("*_test.go") {
-		if !full && !slices.Contains(onBoth, name) {
+		switch {
+		case full || slices.Contains(onBoth, name):
+		case sameForAllFields.MatchString(name):
+			skipped = [2][]string{append(skipped[0], name), append(skipped[1], name)}
+		default:
 			skipped[i%2] = append(skipped[i%2], name)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -42,9 +43,10 @@ func serveTwoProcesses(s site, hasFault bool) *webtest.Site {
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) },
 	})
 	s.t.Cleanup(front.Close)
+	uploads := s.t.TempDir()
 	for i := range servers {
 		servers[i] = startServer(s.t, "TEST_SERVER_URL=http://"+front.Listener.Addr().String(), "DATABASE_URL="+s.config.databaseURL,
-			"SECRET_KEYS="+string(s.config.keys[0]), "TEST_SERVER_FAULT="+strconv.FormatBool(hasFault))
+			"FILE_STORE="+uploads, "SECRET_KEYS="+string(s.config.keys[0]), "TEST_SERVER_FAULT="+strconv.FormatBool(hasFault))
 	}
 	front.Start()
 	return webtest.At(s.t, front.URL)
@@ -83,7 +85,7 @@ func serveForTest(ctx context.Context) error {
 	go dropMails(ctx, mails)
 	a, err := openApp(ctx, config{
 		baseURL: os.Getenv("TEST_SERVER_URL"), databaseURL: os.Getenv("DATABASE_URL"), keys: [][]byte{[]byte(os.Getenv("SECRET_KEYS"))},
-		mailer: mails, clientAddress: addressInHeader("Test-Address"),
+		mailer: mails, clientAddress: addressInHeader("Test-Address"), fileStore: files.Dir(os.Getenv("FILE_STORE")),
 	})
 	if err != nil {
 		return err
