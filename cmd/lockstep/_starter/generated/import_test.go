@@ -89,7 +89,7 @@ func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
 	second.Form("#import form").Press("#import-confirm")
 	want(t, "first error", strings.HasPrefix(listedErrors(page), "7 E-mail, 302"), true)
 	want(t, "rows", s.count("contacts"), 303)
-	want(t, "first in the list", ada.Load("/contacts").Text("tbody th"), "c0@example.com")
+	want(t, "first in the list", ada.Load("/contacts").Text("tbody th"), "ben@example.com")
 	want(t, "found again", ada.Load("/contacts/import").Find("#import a")[0].Attr("href"), page.URL())
 	s.waitForCount("csv_import_pieces", 0)
 	s.waitForCount("csv_import_keys", 0)

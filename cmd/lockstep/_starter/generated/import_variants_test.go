@@ -76,7 +76,14 @@ func (s site) importedSamples(user, content string) string {
 		return err
 	}))
 	finish(key)
-	return s.exportedSamples()
+	return oldestFirst(s.exportedSamples())
+}
+
+// oldestFirst reverses the rows of an export.
+func oldestFirst(export string) string {
+	lines := slices.Collect(strings.Lines(export))
+	slices.Reverse(lines[1:])
+	return strings.Join(lines, "")
 }
 
 func (s site) exportedSamples() string {
@@ -162,6 +169,10 @@ func TestRandomExportImportsToEqualRows(t *testing.T) {
 	}
 }
 
+func sortedLines(text string) string {
+	return strings.Join(slices.Sorted(strings.Lines(text)), "")
+}
+
 func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
@@ -174,7 +185,7 @@ func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing
 		export := s.download(ada, file[0]+".csv")
 		s.exec(`DELETE FROM ` + strings.ReplaceAll(file[0][1:], "-", "_"))
 		confirmCSV(uploadCSV(ada, file[0], export))
-		want(t, file[0], s.download(ada, file[0]+".csv"), export)
+		want(t, file[0], sortedLines(s.download(ada, file[0]+".csv")), sortedLines(export))
 	}
 	want(t, "notes", s.count("products WHERE notes = '  a\n\n=b'"), 1)
 }

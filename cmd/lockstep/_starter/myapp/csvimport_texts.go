@@ -80,7 +80,7 @@ func csvImportDetails(imp csvimport.Import, rows table.Importer) []string {
 	case csvimport.Cancelled, csvimport.Stopped:
 		say(imp.State == csvimport.Stopped, "You had lost the right to this list, or the server has failed repeatedly.")
 		say(imp.Stored == 0, "Nothing was imported.")
-		say(imp.Stored > 0, "The rows from line %d to the end of the file were imported, except those with errors. They stay in the list.", imp.FromLine)
+		say(imp.Stored > 0, "The rows up to line %d were imported, except those with errors. They stay in the list.", imp.ToLine)
 		say(imp.Stored > 0 && imp.HasLinks, "They may lack their references to other rows of the file.")
 	default:
 		say(true, "You can leave this page. The button Import of the list leads back to it.")

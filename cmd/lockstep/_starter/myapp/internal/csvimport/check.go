@@ -10,11 +10,7 @@ import (
 
 // checkBatch finds the problems of the next piece. It writes nothing to the rows' own table.
 func (r run) checkBatch(ctx context.Context) error {
-	p, err := r.readPiece(ctx, r.imp.Position)
-	if err != nil {
-		return err
-	}
-	entries, err := r.decode(ctx, p.rows)
+	entries, err := r.nextEntries(ctx)
 	if err != nil {
 		return err
 	}

@@ -35,8 +35,14 @@ func (e *entry) refuse(field, message string) {
 	e.Problems = append(e.Problems, actors.Problem{Field: field, Message: message})
 }
 
-// decode reads rows as the form would, with the labels that prepare has found.
-func (r run) decode(ctx context.Context, rows []csvfile.Row) ([]entry, error) {
+// nextEntries reads the rows from the import's position to the end of their piece. It decodes them as the form would, with the labels
+// that prepare has found.
+func (r run) nextEntries(ctx context.Context) ([]entry, error) {
+	p, err := r.readPiece(ctx, r.imp.Position)
+	if err != nil {
+		return nil, err
+	}
+	rows := p.rows[r.imp.Position-p.first:]
 	var digests []digest
 	references := r.references()
 	for _, row := range rows {

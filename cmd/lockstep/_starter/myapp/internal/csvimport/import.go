@@ -82,7 +82,7 @@ type Import struct {
 	Late     int  `json:"late"`      // those of them that the check had found right
 	Problems int  `json:"problems"`  // a row can have several
 	HasLinks bool `json:"has_links"` // rows refer to other rows of the file
-	FromLine int  `json:"from_line"` // Storing has passed the rows from this line to the end of the file
+	ToLine   int  `json:"to_line"`   // of the last row that Storing has passed
 }
 
 // Preset is the row to which a reference leads if the file has no cell for it, or an empty one.

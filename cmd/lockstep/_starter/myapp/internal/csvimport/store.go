@@ -1,11 +1,8 @@
 package csvimport
 
-// Rows are stored from the end of the file to its start. A list begins with its newest row, so it then shows the file's order.
-
 import (
 	"context"
 	"database/sql"
-	"slices"
 	"strconv"
 	"time"
 
@@ -14,11 +11,11 @@ import (
 
 // storeBatch stores the next rows that the check has found right. It skips and lists those that have become wrong since.
 func (r run) storeBatch(ctx context.Context) error {
-	entries, err := r.entriesBackwards(ctx)
+	entries, err := r.nextEntries(ctx)
 	if err != nil {
 		return err
 	}
-	wasWrong, err := r.readWrongLines(ctx, entries[len(entries)-1].Line, entries[0].Line)
+	wasWrong, err := r.readWrongLines(ctx, entries[0].Line, entries[len(entries)-1].Line)
 	if err != nil {
 		return err
 	}
@@ -26,7 +23,7 @@ func (r run) storeBatch(ctx context.Context) error {
 		next, ids, start := r.imp, keys{}, time.Now()
 		var problems []Problem
 		for _, e := range entries {
-			next.Position, next.FromLine = next.Position+1, e.Line
+			next.Position, next.ToLine = next.Position+1, e.Line
 			if wasWrong[e.Line] {
 				continue
 			}
@@ -61,18 +58,6 @@ func (r run) storeEntry(ctx context.Context, tx *sql.Tx, e entry) (id string, re
 	return r.rows.Insert(ctx, tx, e.ImportedRow)
 }
 
-// entriesBackwards decodes the rows of one piece that the current state has not passed, the last one first.
-func (r run) entriesBackwards(ctx context.Context) ([]entry, error) {
-	left := r.imp.Rows - r.imp.Position
-	p, err := r.readPiece(ctx, left-1)
-	if err != nil {
-		return nil, err
-	}
-	rows := p.rows[:left-p.first]
-	slices.Reverse(rows)
-	return r.decode(ctx, rows)
-}
-
 // storedLine returns the digest under which the id of a line's row is kept.
 func storedLine(line string) digest {
 	return digestOf("stored line", line)
@@ -80,7 +65,7 @@ func storedLine(line string) digest {
 
 // linkBatch gives the next rows their references to other rows of the file, all of which are stored or skipped by now.
 func (r run) linkBatch(ctx context.Context) error {
-	entries, err := r.entriesBackwards(ctx)
+	entries, err := r.nextEntries(ctx)
 	if err != nil {
 		return err
 	}
