@@ -17,6 +17,9 @@ import (
 // footerStart matches the first cell of a row of sums, and the line that ends a block of Markdown.
 var footerStart = regexp.MustCompile("(?i)^(?:(?:grand )?totals?|sum|summe|gesamt(?:ergebnis)?|```):?$")
 
+// shortenedNumber matches what a spreadsheet saves of a long number: 4.91712E+12. An export has an apostrophe before such a text.
+var shortenedNumber = regexp.MustCompile(`^\s*[-+]?\d(?:[.,]\d+)?E\+\d{2,}\s*$`)
+
 // entry is a row of the file with what it means.
 type entry struct {
 	csvfile.Row
@@ -78,7 +81,9 @@ func (r run) decodeRow(row csvfile.Row, labels keys) (e entry, err error) {
 		return e, err
 	}
 	for _, f := range r.fields {
-		if refusals[f.Name] != "" {
+		if !f.IsFloat && shortenedNumber.MatchString(r.imp.cellOf(row, f.Name)) {
+			e.refuse(f.Name, "A spreadsheet has shortened this number, so digits are missing. Format the column as text, and enter it again.")
+		} else if refusals[f.Name] != "" {
 			e.refuse(f.Name, refusals[f.Name])
 		} else if f.Values != nil && e.HasProblem(f.Name) && !slices.Contains(f.Values, texts.Get(f.Name)) {
 			e.refuse(f.Name, "Enter one of these: "+listValues(f.Values)+".")

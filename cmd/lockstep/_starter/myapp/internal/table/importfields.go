@@ -34,6 +34,7 @@ type ImportField struct {
 
 	IsExported, IsRequired, IsTitle bool
 	IsReference, RefersToOwnTable   bool
+	IsFloat                         bool // it holds no exact digits
 
 	shown column // the field itself, or the one with the label of its reference
 }
@@ -51,6 +52,7 @@ func (im importer[T]) Fields() []ImportField {
 			f.Label = importLabel(f.shown)
 		}
 		f.Kind, f.IsExported, f.IsTitle = importKindOf(f.shown), f.shown.is("export"), c.is("title")
+		f.IsFloat = reflect.ValueOf(f.shown.zero()).CanFloat()
 		if f.IsExported {
 			empty.Set(f.Name, "")
 		}
