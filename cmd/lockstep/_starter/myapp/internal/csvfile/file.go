@@ -38,8 +38,7 @@ type Format struct {
 	HasBOM    bool   `json:"has_bom"`
 	Separator rune   `json:"separator"` // OneColumn if the head has none
 	HeadLine  int    `json:"head_line"`
-	LastLine  int    `json:"last_line"` // of the last row that is not empty
-	Titles    int    `json:"titles"`    // the number of rows above the head that are not empty
+	Titles    int    `json:"titles"` // the number of rows above the head that are not empty
 }
 
 // Heads are the names of columns that the caller expects. They help to find the head and the separator.
@@ -52,6 +51,7 @@ type File struct {
 	Format
 	Head  []string
 	Count int // of the rows below the head
+	Width int // the cells of the head, or more if all rows that have a separator have more
 
 	content       io.ReadSeeker
 	encoding      encoding.Encoding
@@ -96,6 +96,7 @@ var errRecount = errors.New("the file has bare quotes, and must be counted again
 // mark. If the only mistakes are quotation marks inside of cells, it makes the reader lenient, and returns errRecount.
 func (f *File) count() error {
 	f.Count = 0
+	narrowest := 0
 	foundBareQuote := false
 	for row, err := range f.records() {
 		switch {
@@ -106,9 +107,13 @@ func (f *File) count() error {
 		case row.Line == f.HeadLine:
 			f.Head = row.Cells
 		case filled(row.Cells) > 0:
-			f.Count, f.LastLine = f.Count+1, row.Line
+			f.Count++
+			if width := len(row.Cells); width > 1 && (narrowest == 0 || width < narrowest) {
+				narrowest = width
+			}
 		}
 	}
+	f.Width = max(len(f.Head), narrowest)
 	if foundBareQuote {
 		f.hasBareQuotes = true
 		return errRecount

@@ -15,7 +15,7 @@ import (
 )
 
 // footerStart matches the first cell of a row of sums, and the line that ends a block of Markdown.
-var footerStart = regexp.MustCompile("(?i)^(?:(?:grand )?totals?|sum|summe|gesamt(?:ergebnis)?|```):?$")
+var footerStart = regexp.MustCompile("(?i)^(?:(?:grand |sub)?totals?|sum|summe|gesamt(?:ergebnis)?|```):?$")
 
 // shortenedNumber matches what a spreadsheet saves of a long number: 4.91712E+12. An export has an apostrophe before such a text.
 var shortenedNumber = regexp.MustCompile(`^\s*[-+]?\d(?:[.,]\d+)?E\+\d{2,}\s*$`)
@@ -89,14 +89,27 @@ func (r run) decodeRow(row csvfile.Row, labels keys) (e entry, err error) {
 			e.refuse(f.Name, "Enter one of these: "+listValues(f.Values)+".")
 		}
 	}
-	if len(row.Cells) > len(r.imp.Columns) {
-		e.refuse("", "This row has more cells than the head. A cell that contains the separator needs quotation marks around it.")
-	} else if r.imp.repeatsHead(row) {
-		e.refuse("", "This row repeats the head.")
-	} else if r.imp.isFooter(row) {
-		e.refuse("", "This last row looks like a total or a footer. If it is a record, move it up in the file.")
+	if refusal := r.imp.refusalOfRow(row); refusal != "" {
+		e.refuse("", refusal)
 	}
 	return e, nil
+}
+
+// refusalOfRow returns why a whole row is no record, or "".
+func (imp Import) refusalOfRow(row csvfile.Row) string {
+	switch {
+	case len(row.Cells) > len(imp.Columns):
+		return "This row has more cells than the head. A cell that contains the separator needs quotation marks around it."
+	case imp.repeatsHead(row):
+		return "This row repeats the head."
+	case imp.IsExport: // it has no totals
+		return ""
+	case isTotal(row):
+		return "This row looks like a total or a footer. If it is a record, add it in the list."
+	case imp.FooterLine > 0 && row.Line > imp.FooterLine:
+		return "This row looks like a footer, because it follows the last total. If it is a record, move it above that total."
+	}
+	return ""
 }
 
 // resolve returns the id of the stored row with a label, or else why there is none. For another row of the file, it adds a link.
@@ -129,11 +142,8 @@ func listValues(values []string) string {
 	return strings.Join(labels, ", ")
 }
 
-// isFooter reports whether a row is the last one, and has only numbers after a word such as "Total". An export has no footer.
-func (imp Import) isFooter(row csvfile.Row) bool {
-	if row.Line != imp.Format.LastLine || imp.IsExport {
-		return false
-	}
+// isTotal reports whether a row has only numbers after a word such as "Total".
+func isTotal(row csvfile.Row) bool {
 	cells := slices.DeleteFunc(slices.Clone(row.Cells), csvfile.IsBlank)
 	isText := func(cell string) bool { return !numberParts.MatchString(cell) }
 	return footerStart.MatchString(strings.TrimSpace(cells[0])) && !slices.ContainsFunc(cells[1:], isText)

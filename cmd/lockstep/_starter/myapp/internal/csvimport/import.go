@@ -66,14 +66,15 @@ type Import struct {
 	Step  int   `json:"step"` // counts the changes
 	State State `json:"state"`
 
-	List     string         `json:"list"` // the path of the list from which the user came
-	Name     string         `json:"name"` // of the file
-	Digest   string         `json:"digest"`
-	Format   csvfile.Format `json:"format"`
-	Columns  []Column       `json:"columns"`
-	Rows     int            `json:"rows"`
-	IsExport bool           `json:"is_export"` // the file begins as the list's export does
-	Presets  []Preset       `json:"presets"`
+	List       string         `json:"list"` // the path of the list from which the user came
+	Name       string         `json:"name"` // of the file
+	Digest     string         `json:"digest"`
+	Format     csvfile.Format `json:"format"`
+	Columns    []Column       `json:"columns"`
+	Rows       int            `json:"rows"`
+	IsExport   bool           `json:"is_export"`   // the file begins as the list's export does
+	FooterLine int            `json:"footer_line"` // of a total that is among the last rows, or 0
+	Presets    []Preset       `json:"presets"`
 	Settings
 
 	Position int  `json:"position"` // the number of rows that the current state has passed

@@ -23,6 +23,9 @@ const (
 // maxOpen limits the files that one user has in the database.
 const maxOpen = 10
 
+// maxFooterRows is the length of a footer, which is a total and the notes below it.
+const maxFooterRows = 4
+
 // Upload copies a file into the database, matches its columns, and starts the check unless the user has to answer first. imp has the
 // key without an ID, the list, the presets, and the name and digest of the file. The error is a csvfile.Refusal if the file is at fault.
 func (e *Engine) Upload(ctx context.Context, rows table.Importer, imp Import, content io.ReadSeeker) (id string, err error) {
@@ -41,7 +44,7 @@ func (e *Engine) Upload(ctx context.Context, rows table.Importer, imp Import, co
 	if err := e.write(ctx, func(ctx context.Context, tx *sql.Tx) error { return insert(ctx, tx, imp) }); err != nil {
 		return "", err
 	}
-	if imp.Columns, err = e.copyRows(ctx, imp, file); err != nil {
+	if imp.Columns, imp.FooterLine, err = e.copyRows(ctx, imp, file); err != nil {
 		return "", err
 	}
 	imp.Fields = heads.match(imp.Columns)
@@ -83,23 +86,28 @@ func withoutBlankEnd(cells []string) []string {
 	return cells
 }
 
-// copyRows stores the rows in pieces, and returns what it has learned of their columns.
-func (e *Engine) copyRows(ctx context.Context, imp Import, file *csvfile.File) ([]Column, error) {
-	columns := newColumns(file.Head[:min(len(file.Head), MaxColumns)])
+// copyRows stores the rows in pieces. It returns what it has learned of their columns, and the line at which a footer begins, or 0.
+func (e *Engine) copyRows(ctx context.Context, imp Import, file *csvfile.File) (columns []Column, footerLine int, err error) {
+	columns = newColumns(file.Head[:min(len(file.Head), MaxColumns)])
 	pieces := pieceWriter{engine: e, imp: imp}
 	for row, err := range file.Rows() {
 		if err != nil {
-			return nil, err
+			return nil, 0, err
 		}
-		row.Cells = withoutBlankEnd(row.Cells)
+		if len(row.Cells) <= file.Width { // in a wider row, a separator inside of a cell may have shifted the others
+			row.Cells = withoutBlankEnd(row.Cells)
+		}
+		if file.Count-pieces.count <= maxFooterRows && isTotal(row) {
+			footerLine = row.Line
+		}
 		for i, cell := range row.Cells[:min(len(row.Cells), len(columns))] {
 			columns[i].observe(cell)
 		}
 		if err := pieces.add(ctx, row); err != nil {
-			return nil, err
+			return nil, 0, err
 		}
 	}
-	return columns, pieces.flush(ctx)
+	return columns, footerLine, pieces.flush(ctx)
 }
 
 // isExport reports whether a file begins exactly as the list's export does.
