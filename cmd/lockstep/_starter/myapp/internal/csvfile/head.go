@@ -32,7 +32,6 @@ type reading struct {
 	rows      []Row // that are not empty
 	head      int   // an index of rows
 	known     int   // the number of expected names in the head
-	regular   int   // the number of rows that have as many cells as the head, if those are several
 }
 
 // findHead tries each separator. It takes the one that gives the most expected names, or else the most regular rows.
@@ -56,7 +55,7 @@ func (f *File) findHead(expected Heads) error {
 		return Refusal("This file is empty.")
 	}
 	best := slices.MaxFunc(readings, func(a, b reading) int {
-		return cmp.Or(cmp.Compare(a.known, b.known), cmp.Compare(a.regular, b.regular), cmp.Compare(a.width(), b.width()))
+		return cmp.Or(cmp.Compare(a.known, b.known), cmp.Compare(a.regular(), b.regular()), cmp.Compare(a.width(), b.width()))
 	})
 	head := best.rows[best.head]
 	if best.known == 0 && slices.ContainsFunc(head.Cells, isValue) {
@@ -98,25 +97,38 @@ func readSample(sample string, separator rune) reading {
 	return r
 }
 
-// chooseHead takes the first row that is about as full as any, unless another row has more of the expected names.
+// chooseHead takes the row with the most expected names among those that can be the head, and the first of them if there are several.
 func (r *reading) chooseHead(expected Heads) {
 	fullest := filled(slices.MaxFunc(r.rows, func(a, b Row) int { return filled(a.Cells) - filled(b.Cells) }).Cells)
-	firstFull := slices.IndexFunc(r.rows, func(row Row) bool { return 4*filled(row.Cells) >= 3*fullest })
+	isFull := func(row Row) bool { return 4*filled(row.Cells) >= 3*fullest }
+	firstFull := slices.IndexFunc(r.rows, isFull)
+	usual := r.rows[firstFull].Cells // is the head of most files
 	r.head = firstFull
 	for i, row := range r.rows {
-		known := countKnown(row.Cells, expected)
-		// One such name can also be a value, as "Email" is, or the start of a title.
-		isChance := known == 1 && i > firstFull && fullest > 1
-		isBelowTitle := known > 0 && known == r.known && i == firstFull && filled(r.rows[r.head].Cells) == 1 && len(r.rows[r.head].Cells) > 1
-		if known > r.known && !isChance || isBelowTitle {
+		known, canBeHead := countKnown(row.Cells, expected), true
+		switch {
+		case i < firstFull: // a title such as "Notes,," can be an expected name too
+			isTitle := filled(row.Cells) == 1 && len(row.Cells) > 1
+			canBeHead = !isTitle || countKnown(usual, expected) == 0
+		case i > firstFull: // so can the cells of a record, as in "Cy,Email,Phone"
+			hasOnlyNames := isFull(row) && known == filled(row.Cells)
+			canBeHead = hasOnlyNames || known > 1 && slices.ContainsFunc(usual, isValue)
+		}
+		if canBeHead && known > r.known {
 			r.head, r.known = i, known
 		}
 	}
+}
+
+// regular returns the number of rows that have as many cells as the head, if those are several.
+func (r reading) regular() int {
+	count := 0
 	for _, row := range r.rows[r.head:] {
 		if len(row.Cells) == r.width() && r.width() > 1 {
-			r.regular++
+			count++
 		}
 	}
+	return count
 }
 
 func (r reading) width() int {
