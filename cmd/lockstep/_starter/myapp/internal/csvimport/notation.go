@@ -31,6 +31,10 @@ const (
 type Clues struct {
 	Seen    []Notation `json:"seen,omitempty"`    // of the cells that can be read in only one way
 	Unclear []string   `json:"unclear,omitempty"` // examples of the others
+
+	// Only dates have these.
+	Mark          string `json:"mark,omitempty"` // between the day and the month of the last one
+	HasShortYears bool   `json:"has_short_years,omitempty"`
 }
 
 func (c *Clues) see(n Notation) {
@@ -62,6 +66,7 @@ var (
 	numberParts = regexp.MustCompile(`^(\P{Nd}*)(\p{Nd}(?:[\p{Nd}.,'’ ]*\p{Nd})?)(\P{Nd}*)$`)
 	// unclearNumber matches 1,200 and 1.200.
 	unclearNumber = regexp.MustCompile(`^[^\P{Nd}0]\p{Nd}{0,2}([.,])\p{Nd}{3}$`)
+	minusLast     = regexp.MustCompile(`^(\d[\d.,'’ ]*[.,]\d+)-$`)
 	withPoint     = regexp.MustCompile(`^(?:(?:\d+|\d{1,3}(?:[,'’ ]\d{2,3})+)\.\d+|\d{1,3}(?:,\d{2,3})+,\d{3})$`)
 	withComma     = regexp.MustCompile(`^(?:(?:\d+|\d{1,3}(?:[.'’ ]\d{2,3})+),\d+|\d{1,3}(?:\.\d{3}){2,})$`)
 )
@@ -84,8 +89,10 @@ func (c *Clues) observeNumber(cell string) {
 	}
 }
 
-// clearNumber turns 1,200 into 1200, or into 1,2000 if the comma begins the decimals.
+// clearNumber turns 1,200 into 1200, or into 1,2000 if the comma begins the decimals. The added 0 does not change the value, and no
+// language takes four digits for a group of thousands. It also moves the minus of 12,50- to the front.
 func clearNumber(cell string, n Notation) string {
+	cell = minusLast.ReplaceAllString(cell, "-$1")
 	parts := numberParts.FindStringSubmatch(cell)
 	if parts == nil {
 		return cell
@@ -108,11 +115,36 @@ var (
 	withoutDashes = regexp.MustCompile(`^((?:19|20)\d\d)(\d\d)(\d\d)$`)
 )
 
+// shortYear matches 3/24/27, 24.03.27 and 4-Mar-27. It does not match 27-03-04, which begins with the year in some countries.
+var shortYear = regexp.MustCompile(`^(\d\d?[./] ?\d\d?[./] ?|\d\d?[-./] ?\pL+[-./ ]+)(\d\d)([ ,].*|)$`)
+
+// firstShortYear begins the hundred years that two digits can mean, as in spreadsheets.
+const firstShortYear = 1930
+
+// withCentury turns 3/24/27 into 3/24/2027. It returns any other cell as it is.
+func withCentury(cell string) string {
+	parts := shortYear.FindStringSubmatch(cell)
+	if parts == nil {
+		return cell
+	}
+	year := firstShortYear/100*100 + whole(parts[2])
+	if year < firstShortYear {
+		year += 100
+	}
+	return parts[1] + strconv.Itoa(year) + parts[3]
+}
+
 func (c *Clues) observeDate(cell string) {
-	parts := yearLast.FindStringSubmatch(cell)
+	c.HasShortYears = c.HasShortYears || shortYear.MatchString(cell)
+	parts := yearLast.FindStringSubmatch(withCentury(cell))
 	if parts == nil {
 		return
 	}
+	if c.Mark != "" && c.Mark != parts[2] { // 4.3.2027 says nothing about 03/04/2027
+		c.see(DayFirst)
+		c.see(MonthFirst)
+	}
+	c.Mark = parts[2]
 	first, second := whole(parts[1]), whole(parts[3])
 	switch {
 	case first > 12 && second > 12, first > 31, second > 31:
@@ -130,8 +162,9 @@ func (c *Clues) observeDate(cell string) {
 	}
 }
 
-// clearDate turns 03/04/2027, 4 Mar 2027 and 20270304 into the form 2027-03-04. It returns any other cell as it is.
+// clearDate turns 03/04/2027, 4 Mar 2027 and 20270304 into the form 2027-03-04. It leaves other notations to the form.
 func clearDate(cell string, n Notation) string {
+	cell = withCentury(cell)
 	if parts := yearLast.FindStringSubmatch(cell); parts != nil {
 		day, month := whole(parts[1]), whole(parts[3])
 		if month > 12 || day <= 12 && n == MonthFirst {
@@ -154,6 +187,9 @@ func isoDate(year string, month, day int) string {
 
 // monthOf returns the number of a month's name in ui.Language or in English, or 0.
 func monthOf(name string) int {
+	if strings.EqualFold(name, "Mrz") { // as a German Excel writes it
+		return int(time.March)
+	}
 	for i, local := range value.MonthNames() {
 		if strings.EqualFold(strings.TrimSuffix(local, "."), name) {
 			return i%12 + 1
@@ -175,7 +211,7 @@ func whole(digits string) int {
 // Readings returns the two meanings of an unclear example for people: with the day first and the month first, or with a decimal point
 // and a decimal comma.
 func Readings(example string) map[Notation]string {
-	if yearLast.MatchString(example) {
+	if yearLast.MatchString(withCentury(example)) {
 		return map[Notation]string{DayFirst: longDate(clearDate(example, DayFirst)), MonthFirst: longDate(clearDate(example, MonthFirst))}
 	}
 	digits, decimals, _ := strings.Cut(strings.Replace(example, ",", ".", 1), ".")

@@ -3,7 +3,9 @@ package csvimport
 import (
 	"context"
 	"database/sql"
+	"fmt"
 	"slices"
+	"strings"
 
 	"example.com/myapp/internal/table"
 	"example.com/myapp/internal/ui"
@@ -70,6 +72,9 @@ func (imp Import) Remark(index int, rows table.Importer) string {
 	isSame := func(name string) bool { return caseless(name) == caseless(column.Head) }
 	f, isMatched := findField(h.fields, imp.Fields[index])
 	switch {
+	case isMatched && f.Kind == table.ImportDate && column.Dates.HasShortYears:
+		years := fmt.Sprintf("Years of two digits are read as %d to %d.", firstShortYear, firstShortYear+99)
+		return strings.TrimSpace(column.Dates.remark() + " " + years)
 	case isMatched && f.Kind == table.ImportDate:
 		return column.Dates.remark()
 	case isMatched && f.Kind == table.ImportNumber:
