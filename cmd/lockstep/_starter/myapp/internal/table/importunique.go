@@ -7,6 +7,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"log/slog"
 	"regexp"
 	"slices"
 	"strings"
@@ -30,7 +31,7 @@ const (
 
 var (
 	// indexTokens matches a comment, a text, a quoted name, a word, or any other character.
-	indexTokens    = regexp.MustCompile("(?s)--[^\n]*|/\\*.*?\\*/|'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|`[^`]*`|[\\pL\\pN_$]+|.")
+	indexTokens    = regexp.MustCompile("(?s)--[^\n]*|/\\*.*?\\*/|'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|`[^`]*`|\\[[^\\]]*\\]|[\\pL\\pN_$]+|.")
 	indexDirection = regexp.MustCompile(`(?i)\s+(?:asc|desc)\s*$`)
 )
 
@@ -60,18 +61,25 @@ func (im importer[T]) UniqueValues(ctx context.Context, db Querier, isPostgres b
 	for _, index := range indexes {
 		var positions []int
 		for i, row := range rows {
-			if !slices.ContainsFunc(index.columns, func(c column) bool { return row.HasProblem(c.name) }) {
+			if !slices.ContainsFunc(index.columns, row.lacksValue) {
 				positions = append(positions, i)
 			}
 		}
 		for some := range slices.Chunk(positions, rowsPerUniqueQuery) {
 			err := forEach(ctx, db, im.uniqueQuery(index, rows, some), "", index.scan, func(v UniqueValue) { values = append(values, v) })
 			if err != nil {
-				return nil, fmt.Errorf("check the index %s: %w", index.name, err)
+				// The index still refuses a row when it is stored.
+				slog.WarnContext(ctx, "an import cannot check an index", "table", im.rows.def.Name, "index", index.name, "error", err)
+				break
 			}
 		}
 	}
 	return values, nil
+}
+
+// lacksValue reports whether a field is wrong, or whether Insert leaves its column to the database.
+func (r ImportedRow) lacksValue(c column) bool {
+	return r.HasProblem(c.name) || c.is("default") && c.in(r.row).IsZero()
 }
 
 // readIndexes leaves out an index with a column that the database or Insert fills, such as the id.
@@ -147,7 +155,7 @@ func parseImportIndex(name, definition string) importIndex {
 func (im importer[T]) withColumns(index importIndex, stored []string) (importIndex, bool) {
 	written := slices.DeleteFunc(im.rows.written(), column.isFile)
 	for _, token := range indexTokens.FindAllString(index.condition+" "+strings.Join(index.keys, " "), -1) {
-		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`")) }
+		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`[]")) }
 		if !slices.ContainsFunc(stored, isNamed) || isNamed(strings.Trim(im.rows.scopeColumn, `"`)) {
 			continue
 		}
