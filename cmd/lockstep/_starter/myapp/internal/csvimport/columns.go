@@ -138,6 +138,20 @@ func (h heads) match(columns []Column) []string {
 	return matched
 }
 
+// withKeys marks the references whose column has a head like boss_id, and not the label Boss. Its cells are keys.
+func (imp Import) withKeys(fields []table.ImportField) []table.ImportField {
+	fields = slices.Clone(fields)
+	for i, f := range fields {
+		if column := slices.Index(imp.Fields, f.Name); f.IsReference && column >= 0 {
+			head := caseless(imp.Columns[column].Head)
+			if head != caseless(f.Label) && (head == caseless(f.Column) || bare(head) == bare(f.Name)) {
+				fields[i] = f.WithKeys()
+			}
+		}
+	}
+	return fields
+}
+
 // caseless removes the differences of case, spaces and apostrophes.
 func caseless(text string) string {
 	return strings.ReplaceAll(strings.ToLower(value.Line(text)), "’", "'")

@@ -97,7 +97,7 @@ func (e *Engine) perform(ctx context.Context, imp Import, attempt int) error {
 	if err != nil {
 		return err
 	}
-	r := run{Engine: e, imp: imp, rows: rows, fields: rows.Fields()}
+	r := run{Engine: e, imp: imp, rows: rows, fields: imp.withKeys(rows.Fields())}
 	switch imp.State {
 	case Preparing:
 		return r.prepare(ctx)

@@ -128,6 +128,8 @@ func (e *entry) resolve(f table.ImportField, title, preset string, labels keys) 
 	case len(lines) == 1:
 		e.links = append(e.links, link{field: f.Name, line: lines[0]})
 		return "", ""
+	case f.HasKeys:
+		return "", "No stored record that you can choose has this key. If the column has names, give it the head “" + f.Label + "”."
 	case len(ids) > 1 || len(lines) > 1:
 		return "", "Several records have this name, so it is not clear which one is meant."
 	}

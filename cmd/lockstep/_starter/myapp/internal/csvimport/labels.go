@@ -81,6 +81,9 @@ func (r run) readChoices(ctx context.Context, references []table.ImportField) (k
 			return nil, err
 		}
 		for _, choice := range choices {
+			if f.HasKeys {
+				choice.Label = choice.ID
+			}
 			offered.addLabel(labelOf(f.Name, choice.Label), choice.ID)
 			if parts := namesake.FindStringSubmatch(choice.Label); parts != nil {
 				namesakes.addLabel(labelOf(f.Name, parts[1]), choice.ID)
@@ -151,8 +154,14 @@ func (r run) labelIn(row csvfile.Row, f table.ImportField) string {
 
 // titleOf returns the label that a row of the file will have, or "".
 func (r run) titleOf(row csvfile.Row) string {
-	if i := slices.IndexFunc(r.fields, func(f table.ImportField) bool { return f.IsTitle }); i >= 0 {
-		return r.labelIn(row, r.fields[i])
+	parts := slices.DeleteFunc(slices.Clone(r.fields), func(f table.ImportField) bool { return f.TitlePart == 0 })
+	slices.SortFunc(parts, func(a, b table.ImportField) int { return a.TitlePart - b.TitlePart })
+	var title string
+	for _, f := range parts {
+		title = value.Line(title + " " + r.labelIn(row, f))
 	}
-	return ""
+	if title == "" {
+		return ""
+	}
+	return value.Title(title)
 }

@@ -70,8 +70,10 @@ func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
 func (imp Import) Remark(index int, rows table.Importer) string {
 	h, column := headsOf(rows), imp.Columns[index]
 	isSame := func(name string) bool { return caseless(name) == caseless(column.Head) }
-	f, isMatched := findField(h.fields, imp.Fields[index])
+	f, isMatched := findField(imp.withKeys(h.fields), imp.Fields[index])
 	switch {
+	case f.HasKeys:
+		return "The cells are read as the keys of records that are already stored."
 	case isMatched && f.Kind == table.ImportDate && column.Dates.HasShortYears:
 		years := fmt.Sprintf("Years of two digits are read as %d to %d.", firstShortYear, firstShortYear+99)
 		return strings.TrimSpace(column.Dates.remark() + " " + years)

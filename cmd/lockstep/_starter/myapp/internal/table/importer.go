@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -90,6 +91,8 @@ func (im importer[T]) Decode(texts url.Values) (ImportedRow, error) {
 			cleaned.Set(c.name, value.Line(text))
 		case c.is("text"):
 			cleaned.Set(c.name, value.Lines(text))
+		case c.is("utc"):
+			cleaned.Set(c.name, timeInUTC(text))
 		default:
 			cleaned.Set(c.name, text)
 		}
@@ -99,6 +102,18 @@ func (im importer[T]) Decode(texts url.Values) (ImportedRow, error) {
 		return slices.ContainsFunc(im.omitted(), func(c column) bool { return c.name == p.Field })
 	})
 	return ImportedRow{Problems: problems, row: &row}, err
+}
+
+// timeInUTC converts a time that has an offset, such as 2027-03-04T09:05+02:00. It returns any other text as it is.
+func timeInUTC(text string) string {
+	for _, clock := range []string{"15:04:05", "15:04"} {
+		for _, offset := range []string{"Z07:00", "Z0700", "Z07"} {
+			if t, err := time.Parse("2006-01-02 "+clock+offset, strings.Replace(text, "T", " ", 1)); err == nil {
+				return t.UTC().Format(time.DateTime)
+			}
+		}
+	}
+	return text
 }
 
 // offeringChoices are Choices and TeamChoices.

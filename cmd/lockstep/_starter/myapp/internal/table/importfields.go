@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -32,11 +33,21 @@ type ImportField struct {
 	Kind                ImportKind // of a reference, that of its label
 	Values              []string   // of an enum
 
-	IsExported, IsRequired, IsTitle bool
-	IsReference, RefersToOwnTable   bool
-	IsFloat                         bool // it holds no exact digits
+	TitlePart int // its place among the fields of which the row's title consists, from 1; or 0
+
+	IsExported, IsRequired        bool
+	IsReference, RefersToOwnTable bool
+	HasKeys                       bool // see WithKeys
+	IsFloat                       bool // it holds no exact digits
 
 	shown column // the field itself, or the one with the label of its reference
+	key   Key    // of the table to which it refers
+}
+
+// WithKeys returns a reference whose cells have the keys of stored rows in place of labels.
+func (f ImportField) WithKeys() ImportField {
+	f.HasKeys, f.Kind, f.IsFloat, f.RefersToOwnTable = true, ImportText, false, false
+	return f
 }
 
 func (im importer[T]) Fields() []ImportField {
@@ -46,12 +57,12 @@ func (im importer[T]) Fields() []ImportField {
 		if c.isFile() || c.name == "-" || c.field.Tag.Get("form") == "server" {
 			continue
 		}
-		f := ImportField{Name: c.name, Label: importLabel(c), Column: c.db, Values: im.rows.def.Enums[c.name], shown: c}
+		f := ImportField{Name: c.name, Label: importLabel(c), Column: c.db, Values: im.rows.def.Enums[c.name], shown: c, key: c.key}
 		if choices, ok := im.rows.def.References[c.name].(offeringChoices); ok {
 			f.IsReference, f.RefersToOwnTable, f.shown = true, choices.readsTable(im.rows.def.Name), im.labelColumn(c)
 			f.Label = importLabel(f.shown)
 		}
-		f.Kind, f.IsExported, f.IsTitle = importKindOf(f.shown), f.shown.is("export"), c.is("title")
+		f.Kind, f.IsExported, f.TitlePart = importKindOf(f.shown), f.shown.is("export"), im.titlePart(c)
 		f.IsFloat = reflect.ValueOf(f.shown.zero()).CanFloat()
 		if f.IsExported {
 			empty.Set(f.Name, "")
@@ -63,6 +74,20 @@ func (im importer[T]) Fields() []ImportField {
 		fields[i].IsRequired = row.HasProblem(f.Name)
 	}
 	return fields
+}
+
+// joinedColumns matches a title such as the first and the last name, as "lockstep generate --table" writes it.
+var joinedColumns = regexp.MustCompile(`^concat_ws\(' ', (.+)\)$`)
+
+// titlePart returns a column's place in the title, or 0. No column has one if the title is any other expression.
+func (im importer[T]) titlePart(c column) int {
+	if c.is("title") {
+		return 1
+	}
+	if joined := joinedColumns.FindStringSubmatch(im.rows.title.db); joined != nil {
+		return slices.Index(strings.Split(joined[1], ", "), c.sql(im.rows.def.Alias)) + 1
+	}
+	return 0
 }
 
 // labelColumn returns the column that shows a reference, such as category for category_id. Without one, it returns the reference.
@@ -101,7 +126,11 @@ func importKindOf(c column) ImportKind {
 }
 
 // Title returns the label that a combobox shows for the value of a text: $1,234.50 for 1234.5. It returns a text that it cannot read as it is.
+// If the field has keys, it returns the id.
 func (f ImportField) Title(text string) string {
+	if f.HasKeys {
+		return f.key.idOf(strings.TrimSpace(text))
+	}
 	if f.Kind == ImportText {
 		return value.Title(value.Line(text))
 	}
