@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"net/url"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -33,7 +32,7 @@ type ImportField struct {
 	Kind                ImportKind // of a reference, that of its label
 	Values              []string   // of an enum
 
-	TitlePart int // its place among the fields of which the row's title consists, from 1; or 0
+	TitlePart int // orders the fields of which the row's title consists, and is 0 for the others
 
 	IsExported, IsRequired        bool
 	IsReference, RefersToOwnTable bool
@@ -76,16 +75,14 @@ func (im importer[T]) Fields() []ImportField {
 	return fields
 }
 
-// joinedColumns matches a title such as the first and the last name, as "lockstep generate --table" writes it.
-var joinedColumns = regexp.MustCompile(`^concat_ws\(' ', (.+)\)$`)
-
-// titlePart returns a column's place in the title, or 0. No column has one if the title is any other expression.
+// titlePart returns a number that orders the columns of the title, or 0 for another column. Of the expressions, it knows only the one
+// with which "lockstep generate --table" joins a first and a last name.
 func (im importer[T]) titlePart(c column) int {
-	if c.is("title") {
+	switch title := im.rows.title.db; {
+	case c.is("title"):
 		return 1
-	}
-	if joined := joinedColumns.FindStringSubmatch(im.rows.title.db); joined != nil {
-		return slices.Index(strings.Split(joined[1], ", "), c.sql(im.rows.def.Alias)) + 1
+	case strings.HasPrefix(title, "concat_ws(' ', "):
+		return strings.Index(title, c.sql(im.rows.def.Alias)) + 1
 	}
 	return 0
 }
