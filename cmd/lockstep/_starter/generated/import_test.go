@@ -2,9 +2,11 @@ package main
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 	"io/fs"
 	"net/http"
+	"net/url"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -15,6 +17,8 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 
 	"example.com/generated/internal/csvimport"
+	"example.com/generated/internal/table"
+	"example.com/generated/internal/value"
 )
 
 // uploadCSV returns the page that follows the upload of a file into a list.
@@ -107,9 +111,10 @@ func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
 	ada := s.user("ada")
 	confirmCSV(uploadCSV(ada, "/categories", "Name\nTea, green"))
 	page := ada.Load("/products/import")
-	file := "Article;Price;Stock;Status;Released;Category\nSencha;1,200;3;Active;03/04/2027;tea, GREEN"
+	file := "Article;Price;Stock;Status;Released;Category\nSencha;1,200;3;Active;03/04/27;tea, GREEN"
 	page.Form(".import form").Attach("file", webtest.File{Name: "a.csv", Content: []byte(file)}).Submit()
 	want(t, "questions", len(page.Find("fieldset")), 2)
+	want(t, "remark", strings.Contains(page.Text("#import-columns"), "Years of two digits are read as 1930 to 2029."), true)
 	page.Form("#import form").Fill("columns.0.field", "name").Fill("dates", "day").Fill("numbers", ".").Press("#import-check")
 	s.waitForCount("csv_imports WHERE state = 'checked'", 1)
 	page.Reload()
@@ -193,6 +198,52 @@ func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 	confirmCSV(uploadCSV(ada, "/folders/top/folders", "Name,Parent\nA,\nB,A"))
 	want(t, "under the row", s.count("folders WHERE name = 'A' AND parent_id = 'top'"), 1)
 	want(t, "under a row of the file", s.count("folders WHERE name = 'B' AND parent_id IN (SELECT id FROM folders WHERE name = 'A')"), 1)
+}
+
+func TestImportIntoAnExistingTableNumbersAndLinksItsRows(t *testing.T) {
+	s := openSite(t)
+	ada := s.admin("ada")
+	confirmCSV(uploadCSV(ada, "/clerks", "First name,Last name,Reports to\nAnn,Lee,Bo Li\nBo,Li,"))
+	want(t, "by a name in the file", s.count(`"Clerk" WHERE "ClerkNo" = 1 AND "FirstName" = 'Ann' AND "ReportsTo" = 2`), 1)
+	page := confirmCSV(uploadCSV(ada, "/clerks", "FirstName,LastName,ReportsTo\nCy,Lu,1\nDi,Lo,Bo Li"))
+	want(t, "by a key", s.count(`"Clerk" WHERE "FirstName" = 'Cy' AND "ReportsTo" = 1`), 1)
+	want(t, "a name among keys", listedErrors(page), "3 ReportsTo")
+
+	s.exec(`INSERT INTO "Sales Region" ("Code", "Name") VALUES ('n/e', 'North'), ('s', 'n/e')`)
+	confirmCSV(uploadCSV(ada, "/orders", "Unit price,region_id\n1,n/e"))
+	want(t, "by a key that is also a label", s.count(`"Order" WHERE "Region" = 'n/e'`), 1)
+}
+
+func TestImportChecksTheIndexesOfAnExistingTable(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	if isPostgres(s.config.databaseURL) {
+		s.exec(`CREATE UNIQUE INDEX by_group ON "Order" ("group"); CREATE UNIQUE INDEX failing ON "Order" ((CAST(notes AS integer)))`)
+	} else {
+		s.exec(`CREATE UNIQUE INDEX by_group ON "Order" ([group]); CREATE UNIQUE INDEX failing ON "Order" (json(notes))`)
+	}
+	s.exec(`CREATE UNIQUE INDEX by_default ON "Order" (coalesce(quantity, 0))`)
+	page := checkCSV(ada, "/orders", "Unit price,Group,Notes,Quantity\n1,a,,\n2,b,,0\n3,a,,1\n4,c,no number,2")
+	want(t, "errors of the check", listedErrors(page), "4 Group")
+}
+
+func TestImportConvertsATimeForAFieldInUTC(t *testing.T) {
+	type shipment struct {
+		ID      string         `json:"id" db:"OrderID" fieldtag:"key,title" form:"server"`
+		Price   value.Decimal  `json:"price" db:"\"Unit Price (\""`
+		Shipped value.DateTime `json:"shipped" db:"shipped" fieldtag:"utc"`
+	}
+	s, rows := openSite(t), table.New[shipment](table.Def{Name: "Order", Alias: "o", Key: table.IntegerKey})
+	for _, text := range []string{"2027-03-04T11:05+02:00", "2027-03-04T09:05:00.5Z", "2027-03-04 08:05:00-01", "2027-03-04 09:05"} {
+		row, err := rows.Importer().Decode(url.Values{"price": {"1"}, "shipped": {text}})
+		must(t, err)
+		want(t, "problems of "+text, len(row.Problems), 0)
+		must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error {
+			_, _, err := rows.Importer().Insert(t.Context(), tx, row)
+			return err
+		}))
+	}
+	want(t, "rows", s.count(`"Order" WHERE CAST(shipped AS text) LIKE '2027-03-04 09:05:00%'`), 4)
 }
 
 func TestUnreadableFileIsRefusedWithItsCause(t *testing.T) {

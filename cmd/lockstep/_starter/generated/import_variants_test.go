@@ -144,6 +144,33 @@ func saveVariant(t *testing.T, rows [][]string, separator rune, layout int) stri
 	return strings.ReplaceAll(file.String(), "\n", []string{"\n", "\r\n", "\r\n", "\r"}[layout])
 }
 
+func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	for content, result := range map[string]string{
+		"A,B\n4.91712E+12,1":                      "2,A,'4.91712E+12,\"A spreadsheet has shortened",
+		"A;B\nTea;1,23457E+11":                    "2,B,\"'1,23457E+11\",\"A spreadsheet has shortened",
+		"A,C\n'4.91712E+12,1.5E+11":               "\n'4.91712E+12,,150000000000,",
+		"A,Town,Phone\nMill, Inc,Rome,\nBo,Rome,": "2,,,This row has more cells",
+		"A,B\nTea,1,\nMilk,2,":                    "\nTea,1,,,,,,\r\nMilk,2,",
+		"A,D\nTea,4\nTotal,4\nMade by Shop,":      "4,,,\"This row looks like a footer",
+		"A,D\nTotal,4\nW,1\nX,1\nY,1\nZ,1":        "2,,,\"This row looks like a total",
+		"A,First,Second\nAnn,x,\nCy,B,C":          "\nAnn,,,,,,,\r\nCy,",
+		"Shop,Rome\nA,B\nTea,1":                   "H\r\nTea,1,",
+		"A,,\nA,Town,Phone\nTea,Rome,1":           "H\r\nTea,",
+		"F\n4.3.2027 9:05\n03/04/2027 9:05":       "Say what",
+		"F\n3/4/27 9:05":                          "Say what 3/4/27 means",
+		"F\n3/24/27 9:05\n3/4/30 9:05":            "2027-03-24 09:05:00,,\r\n,,,,,1930-03-04 09:05:00",
+		"F\n24.03.27 9:05\n4-Mar-27 9:05":         "2027-03-24 09:05:00,,\r\n,,,,,2027-03-04 09:05:00",
+		"F\n27-03-04 9:05":                        "Write all four digits",
+		"D;F\n12,50-;04. Mrz 2027 9:05":           ",-12.50,,2027-03-04 09:05:00",
+	} {
+		if got := s.importedSamples(s.idOfUser("ada"), content); !strings.Contains(got, result) {
+			t.Errorf("%q: got %q, want %q", content, got, result)
+		}
+	}
+}
+
 func TestRandomExportImportsToEqualRows(t *testing.T) {
 	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("LOCKSTEP_TEST_SEED"), "1"), 10, 64)
 	random := rand.New(rand.NewPCG(seed, 0))
