@@ -200,9 +200,17 @@ func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 	want(t, "under a row of the file", s.count("folders WHERE name = 'B' AND parent_id IN (SELECT id FROM folders WHERE name = 'A')"), 1)
 }
 
-func TestImportIntoAnExistingTableNumbersAndLinksItsRows(t *testing.T) {
+// The parts share a site, because it takes longer to create than they take to run.
+func TestImportIntoAnExistingTableFollowsItsKeysZonesAndIndexes(t *testing.T) {
 	s := openSite(t)
 	ada := s.admin("ada")
+	for _, check := range []func(*testing.T, site, *webtest.Visitor){checkImportedKeys, checkImportedOffsets, checkImportedIndexes} {
+		check(t, s, ada)
+		s.exec(`DELETE FROM "Order"`)
+	}
+}
+
+func checkImportedKeys(t *testing.T, s site, ada *webtest.Visitor) {
 	confirmCSV(uploadCSV(ada, "/clerks", "First name,Last name,Reports to\nAnn,Lee,Bo Li\nBo,Li,"))
 	want(t, "by a name in the file", s.count(`"Clerk" WHERE "ClerkNo" = 1 AND "FirstName" = 'Ann' AND "ReportsTo" = 2`), 1)
 	page := confirmCSV(uploadCSV(ada, "/clerks", "FirstName,LastName,ReportsTo\nCy,Lu,1\nDi,Lo,Bo Li"))
@@ -214,9 +222,7 @@ func TestImportIntoAnExistingTableNumbersAndLinksItsRows(t *testing.T) {
 	want(t, "by a key that is also a label", s.count(`"Order" WHERE "Region" = 'n/e'`), 1)
 }
 
-func TestImportChecksTheIndexesOfAnExistingTable(t *testing.T) {
-	s := openSite(t)
-	ada := s.user("ada")
+func checkImportedIndexes(t *testing.T, s site, ada *webtest.Visitor) {
 	if isPostgres(s.config.databaseURL) {
 		s.exec(`CREATE UNIQUE INDEX by_group ON "Order" ("group"); CREATE UNIQUE INDEX failing ON "Order" ((CAST(notes AS integer)))`)
 	} else {
@@ -227,13 +233,13 @@ func TestImportChecksTheIndexesOfAnExistingTable(t *testing.T) {
 	want(t, "errors of the check", listedErrors(page), "4 Group")
 }
 
-func TestImportConvertsATimeForAFieldInUTC(t *testing.T) {
+func checkImportedOffsets(t *testing.T, s site, _ *webtest.Visitor) {
 	type shipment struct {
 		ID      string         `json:"id" db:"OrderID" fieldtag:"key,title" form:"server"`
 		Price   value.Decimal  `json:"price" db:"\"Unit Price (\""`
 		Shipped value.DateTime `json:"shipped" db:"shipped" fieldtag:"utc"`
 	}
-	s, rows := openSite(t), table.New[shipment](table.Def{Name: "Order", Alias: "o", Key: table.IntegerKey})
+	rows := table.New[shipment](table.Def{Name: "Order", Alias: "o", Key: table.IntegerKey})
 	for _, text := range []string{"2027-03-04T11:05+02:00", "2027-03-04T09:05:00.5Z", "2027-03-04 08:05:00-01", "2027-03-04 09:05"} {
 		row, err := rows.Importer().Decode(url.Values{"price": {"1"}, "shipped": {text}})
 		must(t, err)
