@@ -76,7 +76,7 @@ func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
 	confirmCSV(uploadCSV(ben, "/contacts", "Email\nben@example.com"))
 	confirmCSV(uploadCSV(ada, "/contacts", "Email,Sku\nold@example.com,O’K"))
 	file := numberedCSV("E-mail,SKU,Level,Number", "cNN@example.com,,Low,NN", 300) +
-		"C0@example.com,o'k,huge,=1+1\nben@example.com,,HIGH,\nx@example.com,,,7\ny@example.com,,,,more\nTotal,,,44850\n"
+		"C0@example.com,\"o'k\n\",huge,=1+1\nben@example.com,,HIGH,\nx@example.com,,,7\ny@example.com,,,,more\nTotal,,,44850\n"
 	page := checkCSV(ada, "/contacts", file)
 	want(t, "errors", listedErrors(page), "302 E-mail, 302 SKU, 302 Level, 302 Number, 304 Number, 305, 306, 306 E-mail")
 	download := s.download(ada, page.URL()+"/errors.csv")

@@ -26,7 +26,7 @@ type Refusal string
 
 func (r Refusal) Error() string { return string(r) }
 
-// Row has the cells of one row. Its line is the one in which it begins, counted from 1.
+// Row has the cells of one row. Its line is its number in a spreadsheet, which does not count the line breaks in cells.
 type Row struct {
 	Line  int      `json:"line"`
 	Cells []string `json:"cells"`
@@ -133,6 +133,7 @@ func (f *File) records() iter.Seq2[Row, error] {
 		reader := csv.NewReader(limited)
 		reader.Comma, reader.FieldsPerRecord = f.Separator, -1
 		reader.LazyQuotes, reader.TrimLeadingSpace = f.hasBareQuotes, f.isPadded
+		breaksInCells := 0
 		for {
 			limited.read = 0
 			cells, err := reader.Read()
@@ -141,9 +142,13 @@ func (f *File) records() iter.Seq2[Row, error] {
 			}
 			line := 1
 			if mistake, ok := errors.AsType[*csv.ParseError](err); ok {
-				line = mistake.StartLine
+				line = mistake.StartLine // the user needs a text editor to correct it
 			} else if len(cells) > 0 {
 				line, _ = reader.FieldPos(0)
+				line -= breaksInCells
+			}
+			for _, cell := range cells {
+				breaksInCells += strings.Count(cell, "\n")
 			}
 			if !yield(Row{Line: f.HeadLine - 1 + line, Cells: cells}, err) {
 				return
