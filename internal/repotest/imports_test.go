@@ -93,7 +93,7 @@ var arrows = map[string][]string{
 	"static/firefoxtest":        {"static/internal/webdriver"},
 	"static/internal":           {"static/internal/webdriver"},
 	"static/internal/fixture":   {"actors", "internal/releasetest", "runtime", "runtime/", "static", "static/", "views", "web", "web/"},
-	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "internal/mistake", "cmd/"},
+	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "internal/mistake", "internal/pgaddress", "cmd/"},
 	"docs/code":                 {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery"},
 	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "examples/"},
 
