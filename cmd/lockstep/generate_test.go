@@ -38,7 +38,8 @@ var checkedResources = []string{
 
 // otherNames lets one application follow two guides that both have customers and invoices. The names keep their lengths and first letters,
 // which the guide's code depends on.
-var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
+var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint",
+	"example.com/myapp", "example.com/generated")
 
 // sameForAllFields matches the generated tests of resources that products and deals stand for.
 var sameForAllFields = regexp.MustCompile(`^TestOnly(Users|Members)CanUse\w+s$|^TestSelected\w+AreDeleted$|^TestEditsOfOne`)
@@ -139,7 +140,10 @@ func randomResources(random *rand.Rand) []string {
 	for i, p := range random.Perm(len(plurals))[:count] {
 		flag := []string{"", "--admin", "--team", "--shared"}[i%4]
 		targets := slices.Concat(private[flag], public)
-		line, hasLabel := flag+[]string{" ", " --page "}[random.IntN(2)]+plurals[p], false
+		line, hasLabel := flag+" "+plurals[p], false
+		if random.IntN(2) == 1 && plurals[p] != "errors" { // the starter has an errorPage
+			line += " --page"
+		}
 		for j, n := range random.Perm(len(names))[:1+random.IntN(8)] {
 			name, typ := names[n], types[random.IntN(len(types))]
 			if j == 0 && typ == "file" { // a row needs a title

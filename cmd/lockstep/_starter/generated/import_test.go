@@ -114,7 +114,7 @@ func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
 	file := "Article;Price;Stock;Status;Released;Category\nSencha;1,200;3;Active;03/04/27;tea, GREEN"
 	page.Form(".import form").Attach("file", webtest.File{Name: "a.csv", Content: []byte(file)}).Submit()
 	want(t, "questions", len(page.Find("fieldset")), 2)
-	want(t, "remark", strings.Contains(page.Text("#import-columns"), "Years of two digits are read as 1930 to 2029."), true)
+	want(t, "remark", strings.Contains(page.Text("#import-columns"), "Years of two digits are read as 1950 to 2029."), true)
 	page.Form("#import form").Fill("columns.0.field", "name").Fill("dates", "day").Fill("numbers", ".").Press("#import-check")
 	s.waitForCount("csv_imports WHERE state = 'checked'", 1)
 	page.Reload()

@@ -58,19 +58,19 @@ func checkFirstStart(ctx context.Context, address string) error {
 			return fmt.Errorf("the application would replace another program's function or collation %s: %s", entry.Name, ownSchemaAdvice)
 		}
 	}
-	if !slices.Contains(entries, schemaEntry{versionTable, true}) {
+	if !slices.Contains(entries, schemaEntry{gooseTableName, true}) {
 		return nil
 	}
 	var hasVersions bool
-	err = db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM `+versionTable+` WHERE version_id > 0)`).Scan(&hasVersions)
+	err = db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM `+gooseTableName+` WHERE version_id > 0)`).Scan(&hasVersions)
 	if err != nil || !hasVersions {
 		return err
 	}
-	advice := `in migrate.go, change versionTable to "app_migrations", and pass it to goose.NewProvider with the option goose.WithTableName`
+	advice := `in migrate.go, change gooseTableName to "app_migrations", and pass it to goose.NewProvider with the option goose.WithTableName`
 	if isPostgres(address) {
 		advice = ownSchemaAdvice
 	}
-	return errors.New("another program keeps its migrations in " + versionTable + ", so the application would skip its own: " + advice)
+	return errors.New("another program keeps its migrations in " + gooseTableName + ", so the application would skip its own: " + advice)
 }
 
 // wasUsedByApplication reports whether the application has started on a database, or the command goose has applied its migrations.

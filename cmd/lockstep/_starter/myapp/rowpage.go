@@ -26,8 +26,8 @@ type relatedList struct {
 	show        func(*http.Request) templ.Component // the list with its buttons and dialogs
 }
 
-// rowPage is what the page of a row shows besides its facts.
-type rowPage struct {
+// rowPageParts is what the page of a row shows besides its facts.
+type rowPageParts struct {
 	here      ui.Link // with the state of the list, and without a dialog
 	isEditing bool
 	tabs      []ui.Tab
@@ -35,13 +35,13 @@ type rowPage struct {
 }
 
 // rowPageOf reads the address of a page. The row is in a table, and its page is at a path.
-func rowPageOf(r *http.Request, table, path string) (rowPage, error) { //nolint:unused // for generated code
+func rowPageOf(r *http.Request, table, path string) (rowPageParts, error) { //nolint:unused // for generated code
 	address := web.PageURL(r)
-	page := rowPage{here: ui.Link(path), isEditing: address.Query().Has(editRowParameter)}
+	page := rowPageParts{here: ui.Link(path), isEditing: address.Query().Has(editRowParameter)}
 	for _, list := range relatedListsOf(r, table) {
 		isCurrent, refusal := address.Path == path+list.path, list.may(r)
 		if isCurrent && refusal != nil {
-			return rowPage{}, refusal
+			return rowPageParts{}, refusal
 		}
 		if refusal == nil {
 			page.tabs = append(page.tabs, ui.Tab{Label: list.label, Link: ui.Link(path + list.path), IsCurrent: isCurrent})

@@ -108,7 +108,7 @@ func (app *application) checkMigrationsFit(db *catalog.Database, m migrations) e
 		advice = "give the application's tables other names, in the folder migrations and in its SQL"
 	case len(db.GooseVersions) > 0 && !hasOwnVersions:
 		cause = "another program keeps its migrations in goose_db_version, so it would skip its own with the same numbers"
-		advice = `in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and change versionTable to that name`
+		advice = `in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and change gooseTableName to that name`
 	case len(functions) > 0:
 		cause = "it would replace the functions or collations " + strings.Join(functions, ", ")
 	default:
@@ -337,7 +337,7 @@ func (r *resource) notesOnExisting() []string {
 	}
 	if !r.CanAdd() {
 		notes = append(notes, fmt.Sprintf("Users cannot add %s, because a new row needs what the form lacks: %s.", r.Many.Words(), strings.Join(e.lacking, ", ")),
-			"  Name such a column in the command, or give it a default.")
+			"  Give such a column a default in the database. If you have only left it out, name it in the command.")
 	}
 	return notes
 }

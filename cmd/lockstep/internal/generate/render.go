@@ -9,6 +9,7 @@ import (
 	"go/token"
 	"go/types"
 	"strings"
+	"sync"
 	"text/template"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
@@ -94,5 +95,16 @@ func (f file) goCode() ([]byte, error) {
 	if !templcode.IsTemplate(f.name) {
 		return f.content, nil
 	}
-	return templcode.Generate(f.name, f.content)
+	key := [2]string{f.name, string(f.content)}
+	if code, isKnown := generatedCode.Load(key); isKnown {
+		return code.([]byte), nil
+	}
+	code, err := templcode.Generate(f.name, f.content)
+	if err == nil {
+		generatedCode.Store(key, code)
+	}
+	return code, err
 }
+
+// generatedCode has the code of templates by their names and contents. One command reads most templates three times, and templ is slow.
+var generatedCode sync.Map

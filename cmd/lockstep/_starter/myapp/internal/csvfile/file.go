@@ -51,7 +51,7 @@ type File struct {
 	Format
 	Head  []string
 	Count int // of the rows below the head
-	Width int // the cells of the head, or more if all rows that have a separator have more
+	Width int // the cells of the head, or more if most rows have that many
 
 	content       io.ReadSeeker
 	encoding      encoding.Encoding
@@ -96,7 +96,7 @@ var errRecount = errors.New("the file has bare quotes, and must be counted again
 // mark. If the only mistakes are quotation marks inside of cells, it makes the reader lenient, and returns errRecount.
 func (f *File) count() error {
 	f.Count = 0
-	narrowest := 0
+	rowsByWidth := map[int]int{}
 	foundBareQuote := false
 	for row, err := range f.records() {
 		switch {
@@ -108,12 +108,15 @@ func (f *File) count() error {
 			f.Head = row.Cells
 		case filled(row.Cells) > 0:
 			f.Count++
-			if width := len(row.Cells); width > 1 && (narrowest == 0 || width < narrowest) {
-				narrowest = width
-			}
+			rowsByWidth[len(row.Cells)]++
 		}
 	}
-	f.Width = max(len(f.Head), narrowest)
+	f.Width = len(f.Head)
+	for width, rows := range rowsByWidth {
+		if 2*rows > f.Count {
+			f.Width = max(f.Width, width)
+		}
+	}
 	if foundBareQuote {
 		f.hasBareQuotes = true
 		return errRecount

@@ -112,7 +112,8 @@ func (r *reading) chooseHead(expected Heads) {
 			canBeHead = !isTitle || countKnown(usual, expected) == 0
 		case i > firstFull: // so can the cells of a record, as in "Cy,Email,Phone"
 			hasOnlyNames := isFull(row) && known == filled(row.Cells)
-			canBeHead = hasOnlyNames || known > 1 && slices.ContainsFunc(usual, isValue)
+			isBelowTitle := slices.ContainsFunc(usual, isValue) || countKnown(usual, expected) == 0 && 2*known > filled(row.Cells)
+			canBeHead = hasOnlyNames || known > 1 && isBelowTitle
 		}
 		if canBeHead && known > r.known {
 			r.head, r.known = i, known

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/lockstep-go/lockstep/actors"
 
@@ -147,7 +148,11 @@ func listValues(values []string) string {
 // isTotal reports whether a row has only numbers after a word such as "Total".
 func isTotal(row csvfile.Row) bool {
 	cells := slices.DeleteFunc(slices.Clone(row.Cells), csvfile.IsBlank)
-	isText := func(cell string) bool { return !numberParts.MatchString(cell) }
+	isText := func(cell string) bool {
+		const maxUnit = 4 // as in "12 USD"
+		parts := numberParts.FindStringSubmatch(cell)
+		return parts == nil || utf8.RuneCountInString(strings.TrimSpace(parts[1]+parts[3])) > maxUnit
+	}
 	return footerStart.MatchString(strings.TrimSpace(cells[0])) && !slices.ContainsFunc(cells[1:], isText)
 }
 

@@ -118,20 +118,17 @@ var (
 // shortYear matches 3/24/27, 24.03.27 and 4-Mar-27. It does not match 27-03-04, which begins with the year in some countries.
 var shortYear = regexp.MustCompile(`^(\d\d?[./] ?\d\d?[./] ?|\d\d?[-./] ?\pL+[-./ ]+)(\d\d)([ ,].*|)$`)
 
-// firstShortYear begins the hundred years that two digits can mean, as in spreadsheets.
-const firstShortYear = 1930
-
-// withCentury turns 3/24/27 into 3/24/2027. It returns any other cell as it is.
+// withCentury turns 3/24/27 into 3/24/2027. It returns any other cell as it is, and so do the years 30 to 49, which can be a birth or
+// a due date. The form then asks for four digits.
 func withCentury(cell string) string {
-	parts := shortYear.FindStringSubmatch(cell)
-	if parts == nil {
-		return cell
+	switch parts := shortYear.FindStringSubmatch(cell); {
+	case parts == nil:
+	case whole(parts[2]) < 30:
+		return parts[1] + "20" + parts[2] + parts[3]
+	case whole(parts[2]) >= 50:
+		return parts[1] + "19" + parts[2] + parts[3]
 	}
-	year := firstShortYear/100*100 + whole(parts[2])
-	if year < firstShortYear {
-		year += 100
-	}
-	return parts[1] + strconv.Itoa(year) + parts[3]
+	return cell
 }
 
 func (c *Clues) observeDate(cell string) {

@@ -3,7 +3,6 @@ package csvimport
 import (
 	"context"
 	"database/sql"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -75,8 +74,7 @@ func (imp Import) Remark(index int, rows table.Importer) string {
 	case f.HasKeys:
 		return "The cells are read as the keys of records that are already stored."
 	case isMatched && f.Kind == table.ImportDate && column.Dates.HasShortYears:
-		years := fmt.Sprintf("Years of two digits are read as %d to %d.", firstShortYear, firstShortYear+99)
-		return strings.TrimSpace(column.Dates.remark() + " " + years)
+		return strings.TrimSpace(column.Dates.remark() + " Years of two digits are read as 1950 to 2029.")
 	case isMatched && f.Kind == table.ImportDate:
 		return column.Dates.remark()
 	case isMatched && f.Kind == table.ImportNumber:
