@@ -67,7 +67,7 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 	// Each test creates all tables, so their time grows with the square of the resources. All have their tests from one template, so
 	// outside of "make full", only two resources run them on both databases. The other tests take turns, or are left out if no field matters to them.
 	onBoth := slices.Concat(earlierTests, s.testsIn("products_test.go deals_test.go"))
-	skipped := [2][]string{slices.Clone(starterTests), slices.Clone(starterTests)}
+	skipped := [2][]string{append(slices.Clone(starterTests), ".*OnlyOnPostgreSQL"), append(slices.Clone(starterTests), ".*OnlyOnSQLite")}
 	for i, name := range s.testsIn("*_test.go") {
 		switch {
 		case full || slices.Contains(onBoth, name):

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"os"
 	"strings"
 	"testing"
 
@@ -130,10 +129,7 @@ func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
 	want(t, "rows after the cascade", s.count(`depots`)+s.count(`maps WHERE region = 'South'`), 0)
 }
 
-func TestUnixMillisecondsAreShownAsATime(t *testing.T) {
-	if os.Getenv("TEST_DATABASE_URL") != "" {
-		t.Skip("only SQLite stores a number in a column of times")
-	}
+func TestUnixMillisecondsAreShownAsATimeOnlyOnSQLite(t *testing.T) {
 	s := openSite(t)
 	s.exec(`INSERT INTO "Clerk" VALUES (1, 'Ann', 'Lee', NULL, NULL, 1767322000000, '2026-01-02 03:04:05')`)
 	export := s.download(s.admin("ada"), "/clerks.csv")
@@ -185,10 +181,7 @@ func TestFirstStartRefusesTheMigrationsOfAnotherProgram(t *testing.T) {
 	want(t, "versions", queryText(t, db, `SELECT count(*) FROM goose_db_version`), "1")
 }
 
-func TestApplicationInItsOwnSchemaLeavesTakenNamesAlone(t *testing.T) {
-	if os.Getenv("TEST_DATABASE_URL") == "" {
-		t.Skip("only PostgreSQL has schemas")
-	}
+func TestApplicationInItsOwnSchemaLeavesTakenNamesAloneOnlyOnPostgreSQL(t *testing.T) {
 	address, db := otherProgram(t, `CREATE FUNCTION fold(text) RETURNS text LANGUAGE sql RETURN 'mine';
 		CREATE FUNCTION search_form(text) RETURNS text LANGUAGE sql RETURN 'mine'`)
 	_, err := openDatabase(t.Context(), address)

@@ -49,6 +49,7 @@ var german = map[string]string{
 	"Enter at most 5,000 characters.":        "Geben Sie höchstens 5.000 Zeichen ein.",
 	"Enter an e-mail address.":               "Geben Sie eine E-Mail-Adresse ein.",
 	"Enter a web address.":                   "Geben Sie eine Webadresse ein.",
+	"Choose a file.":                         "Wählen Sie eine Datei.",
 	"Enter a date.":                          "Geben Sie ein Datum ein.",
 	"Enter a date and a time.":               "Geben Sie ein Datum und eine Uhrzeit ein.",
 }
