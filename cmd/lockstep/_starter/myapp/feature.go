@@ -23,7 +23,7 @@ type feature struct {
 
 	middleware func(*app) func(http.Handler) http.Handler // for the pages of all features, and the connections of open pages
 	sidebar    templ.Component                            // stands above the menu
-	related    []relatedList                              // its lists on the pages of other tables' rows
+	related    []relatedList                              //nolint:unused // its lists on the pages of other tables' rows, for generated code
 	csvImport  *csvImport                                 // of its list
 }
 

@@ -16,10 +16,10 @@ import (
 )
 
 // editRowParameter opens the dialog of a page's own row. No filter of a list can have a name with a dash.
-const editRowParameter = "edit-row"
+const editRowParameter = "edit-row" //nolint:unused // for generated code
 
 // relatedList is a tab that a feature adds to the pages of a table's rows.
-type relatedList struct {
+type relatedList struct { //nolint:unused // for generated code
 	under       string // that table
 	label, path string // the path follows that of the row
 	may         func(*http.Request) error
@@ -27,7 +27,7 @@ type relatedList struct {
 }
 
 // rowPageParts is what the page of a row shows besides its facts.
-type rowPageParts struct {
+type rowPageParts struct { //nolint:unused // for generated code
 	here      ui.Link // with the state of the list, and without a dialog
 	isEditing bool
 	tabs      []ui.Tab
@@ -54,7 +54,7 @@ func rowPageOf(r *http.Request, table, path string) (rowPageParts, error) { //no
 	return page, nil
 }
 
-func relatedListsOf(r *http.Request, table string) []relatedList {
+func relatedListsOf(r *http.Request, table string) []relatedList { //nolint:unused // for generated code
 	var lists []relatedList
 	for _, f := range navigationOf(r.Context()).features {
 		lists = append(lists, f.related...)
