@@ -184,14 +184,15 @@ func (im importer[T]) uniqueQuery(index importIndex, rows []ImportedRow, positio
 	}
 	// The first SELECT has no rows. It gives the names and the types of the table's columns to the others.
 	table := quote(im.rows.def.Name)
-	candidates := "SELECT 0 AS imported_row, " + strings.Join(names, ", ") + " FROM " + table + " WHERE FALSE"
+	selects := []string{"SELECT 0 AS imported_row, " + strings.Join(names, ", ") + " FROM " + table + " WHERE FALSE"}
 	for _, position := range positions {
 		values := slices.Clone(scope)
 		for _, c := range index.columns {
 			values = append(values, c.argument(rows[position].row))
 		}
-		candidates += fmt.Sprintf(" UNION ALL SELECT %d, %s", position, strings.Trim(q.bindList(values), "()"))
+		selects = append(selects, fmt.Sprintf("SELECT %d, %s", position, strings.Trim(q.bindList(values), "()")))
 	}
+	candidates := strings.Join(selects, " UNION ALL ")
 	var keys, equal, texts []string
 	for i, key := range index.keys {
 		name := fmt.Sprint("imported_key_", i)
