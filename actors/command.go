@@ -13,6 +13,8 @@ type CommandType[S, In any] struct {
 //
 // The handler runs as [MessageType.Handle] describes. Use [Message] if it has a result, or if it names its own message, for example to schedule
 // it again: the compiler reports that as an initialization cycle. Both store the same, so one can replace the other in a later deploy.
+//
+//go:noinline
 func Command[S, In any](t *Type[S], name string, handler func(*S, *Turn[S], In) error) *CommandType[S, In] {
 	m := Message[In, None](t, name)
 	if handler == nil {

@@ -18,6 +18,8 @@ func Query[S, Out any](t *Type[S], name string, read func(S) Out) *BareQuery[S, 
 }
 
 // QueryWith adds a query with an input. The function may reject the input.
+//
+//go:noinline
 func QueryWith[S, In, Out any](t *Type[S], name string, read func(S, In) (Out, error)) *QueryType[S, In, Out] {
 	op := newOperation[In, Out](name)
 	op.ReadOnly = true
@@ -31,7 +33,7 @@ func (q *QueryType[S, In, Out]) Name() string { return q.op.Name }
 
 // Ask runs the query in its turn and returns its result. Errors are those of MessageType.Ask.
 func (q *QueryType[S, In, Out]) Ask(ctx context.Context, c Client, ref Ref[S], in In, opts ...CallOption) (Out, error) {
-	return (&MessageType[S, In, Out]{q.typ, q.op}).Ask(ctx, c, ref, in, opts...)
+	return ask[Out](ctx, c, ref, q.op, in, opts)
 }
 
 // Name is the operation's stored name.
