@@ -42,9 +42,16 @@ func FormRendersWhileTyping() FormOption {
 // Use the result only for what the template computes, and do not modify it. [Field] and [Rows] still get the initial values. Entered panics
 // if the form's input has no part with that name and the type T.
 func Entered[T any](ctx context.Context, name string, initial T) (value T, ok bool) {
+	value = initial
+	ok = readEntered(ctx, name, &value)
+	return value, ok
+}
+
+// readEntered is Entered. It replaces the initial value that into points to.
+func readEntered(ctx context.Context, name string, into any) (ok bool) {
 	f := frameOf(ctx)
 	if f.form == "" || f.page.form == nil {
-		return initial, true
+		return true
 	}
 	schema := f.page.form.input
 	var decoded form.Result
@@ -58,21 +65,20 @@ func Entered[T any](ctx context.Context, name string, initial T) (value T, ok bo
 	if !found {
 		panic(fmt.Sprintf("views.Entered: the form's input has no field %q: fields have the names of the input's JSON", name))
 	}
-	if path.Type != reflect.TypeFor[T]() {
-		panic(fmt.Sprintf("views.Entered: the initial value for %q must have the type %s, and has %s", name, path.Type, reflect.TypeFor[T]()))
+	part := reflect.ValueOf(into).Elem()
+	if path.Type != part.Type() {
+		panic(fmt.Sprintf("views.Entered: the initial value for %q must have the type %s, and has %s", name, path.Type, part.Type()))
 	}
 	if decoded.Input == nil {
-		return initial, true
+		return true
 	}
 
-	value = initial
-	part := reflect.ValueOf(&value).Elem()
 	if changes, record := edit.Of(decoded.Input); record != nil {
 		readChanges(part, path, changes, record)
 	} else {
 		readInput(part, path, reflect.ValueOf(decoded.Input))
 	}
-	return value, !slices.ContainsFunc(decoded.Problems, func(p form.Problem) bool {
+	return !slices.ContainsFunc(decoded.Problems, func(p form.Problem) bool {
 		field, _ := schema.Field(p.Field)
 		return form.IsWithin(p.Field, name) && !field.IsFile
 	})

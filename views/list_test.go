@@ -106,6 +106,49 @@ func TestPushOfAListRendersOnlyChangedItems(t *testing.T) {
 	}
 }
 
+// checkKeptItems pushes a list of two elements three times: with first, with an equal value, and with second in its place. The observable
+// returns the same slice each time.
+func checkKeptItems[T any](t *testing.T, first func() T, second, other T) {
+	t.Helper()
+	elements := []T{first(), other}
+	typ := actors.Define(fresh("kept"), func() Cart { return Cart{} })
+	renders := 0
+	views.List("elements", actors.Observable(typ, "elements", func(Cart) []T { return elements }),
+		func(v T) string { return fmt.Sprint(reflect.DeepEqual(v, other)) },
+		func() templ.Component {
+			return markup("<ul>@Items</ul>", map[string]templ.Component{"Items": children})
+		},
+		func(T) templ.Component {
+			renders++
+			return templ.Raw("<li></li>")
+		})
+	s := carts("a", Cart{})
+	r, err := views.NewRenderer(func(string) *actors.Definition { return typ.Definition() }, page(t, s))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, step := range []struct {
+		value   T
+		renders int
+	}{{first(), 2}, {first(), 0}, {second, 1}} {
+		s.bump++
+		elements[0], renders = step.value, 0
+		_, err := r.Render(t.Context(), wire.RenderRequest{
+			Actor: actors.Address{Type: typ.Name(), ID: "a"}, Target: wire.Target{Component: "elements"}, Snapshot: s.snapshot("cart", "a"),
+		})
+		if err != nil || renders != step.renders {
+			t.Errorf("push %d of a %T rendered %d items, want %d; %v", i+1, elements, renders, step.renders, err)
+		}
+	}
+}
+
+func TestListComparesItsItemsByContent(t *testing.T) {
+	checkKeptItems(t, func() int { return 1 }, 2, 0)
+	checkKeptItems(t, func() *int { return new(1) }, new(2), nil)
+	checkKeptItems[any](t, func() any { return []int{1} }, "another type", nil)
+	checkKeptItems[any](t, func() any { return nil }, 1, 0)
+}
+
 // Otherwise the lists of pages that have left would stay in memory.
 func TestRendererForgetsListsThatAreNoLongerPushed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

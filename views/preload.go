@@ -24,7 +24,19 @@ import (
 //
 // Preload writes no element, and grants no access: each Object still asks its Readers rule. Objects of other actors are read singly. For
 // actors of several types, nest one Preload in another. Live queries cannot be preloaded.
+//
+//go:noinline
 func Preload[T, S any](items []T, ref func(T) actors.Ref[S]) templ.Component {
+	return preload(len(items), func(i int) (*actors.Definition, string, error) {
+		r := ref(items[i])
+		return r.Type().Definition(), r.ID(), r.Check()
+	})
+}
+
+// preload returns a Preload of count items. The function refAt returns the reference of an item, and what its Check returns.
+//
+//go:noinline
+func preload(count int, refAt func(i int) (def *actors.Definition, id string, refErr error)) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		f := frameOf(ctx)
 		switch {
@@ -32,18 +44,17 @@ func Preload[T, S any](items []T, ref func(T) actors.Ref[S]) templ.Component {
 			return errors.New("views.Preload on a page without the middleware: put live.Middleware of package web before its handler")
 		case !hasChildren(ctx):
 			return errors.New("views.Preload has no content: put the objects between its braces")
-		case len(items) > wire.MaxScopes:
-			return tooManyObjects(len(items))
+		case count > wire.MaxScopes:
+			return tooManyObjects(count)
 		}
-		of := make([]actors.Address, 0, len(items))
-		for _, item := range items {
-			r := ref(item)
-			def := r.Type().Definition()
+		of := make([]actors.Address, 0, count)
+		for i := range count {
+			def, id, refErr := refAt(i)
 			if def.LiveQuery != nil {
 				return fmt.Errorf("views.Preload of the live query %s: write one query that returns all rows, and show them with a views.List", def.Name)
 			}
-			if r.Check() == nil { // otherwise its Object returns the error
-				of = append(of, actors.Address{Type: def.Name, ID: r.ID()})
+			if refErr == nil { // otherwise its Object returns the error
+				of = append(of, actors.Address{Type: def.Name, ID: id})
 			}
 		}
 		snapshots, err := f.page.readMany(ctx, of)

@@ -23,7 +23,11 @@ const valuePrefix = "="
 // or MarshalText method, or what JSON writes for a string, number or bool. For nil there is no text. For anything else, use a
 // component.
 func Value[S, V any](o *actors.SharedType[S, V]) templ.Component {
-	def, p := o.Actor().Definition(), o.Projection()
+	return valueComponent(o.Actor().Definition(), o.Projection())
+}
+
+//go:noinline
+func valueComponent(def *actors.Definition, p *actors.Projection) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		f := frameOf(ctx)
 		if err := f.check("value "+def.Name+"."+p.Name, def); err != nil {
