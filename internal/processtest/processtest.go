@@ -1,6 +1,8 @@
 // Package processtest runs the program of an example in a separate process, which a test can kill and start again.
 //
 //	func TestMain(m *testing.M) { os.Exit(processtest.Main(main, m.Run)) }
+//
+// [Build] compiles any other program that a test needs.
 package processtest
 
 import (

@@ -15,15 +15,18 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-go/lockstep/internal/processtest"
 )
 
-// The commits of the releases 0.1 to 0.5.
+// The commits of the releases 0.1 to 0.6.
 const (
 	Release01 = "4177aaa"
 	Release02 = "88dba65"
 	Release03 = "8a89a38"
 	Release04 = "f563696e"
 	Release05 = "5137ff98"
+	Release06 = "602913c1"
 )
 
 // Sample returns the last of these releases, or all of them if LOCKSTEP_TEST_FULL is 1. It is for tests that take long with each.
@@ -112,14 +115,11 @@ func Build(t testing.TB, commit, pkg string, extra []string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	overlayFile, program := filepath.Join(out, "overlay.json"), filepath.Join(out, filepath.Base(pkg)+".exe")
+	overlayFile := filepath.Join(out, "overlay.json")
 	if err := os.WriteFile(overlayFile, overlay, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := run(tree, "go", "build", "-buildvcs=false", "-ldflags=-w", "-overlay", overlayFile, "-o", program, pkg); err != nil {
-		t.Fatalf("build %s of release %s: %v", pkg, commit, err)
-	}
-	return program
+	return processtest.Build(t, tree, pkg, "-buildvcs=false", "-overlay", overlayFile)
 }
 
 // useCurrentSQLite adds a go.mod and a go.sum to the overlay of a tree, which select the working tree's versions of SQLite and of the

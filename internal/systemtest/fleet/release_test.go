@@ -17,6 +17,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/processtest"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 )
 
@@ -95,11 +96,8 @@ func (p deskProcess) upload(t *testing.T, path, key string) (handle string) {
 }
 
 func TestS35_RepeatIsStoredOnceBetweenThisBuildAndTheLastRelease(t *testing.T) {
-	program := filepath.Join(t.TempDir(), "desk.exe")
-	if out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-w", "-o", program, "./testdata/repeats").CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	for _, release := range releasetest.Sample(releasetest.Release03, releasetest.Release04, releasetest.Release05) {
+	program := processtest.Build(t, ".", "./testdata/repeats")
+	for _, release := range releasetest.Sample(releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06) {
 		t.Run(release, func(t *testing.T) { repeatBetweenBuilds(t, release, program) })
 	}
 }

@@ -11,13 +11,13 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 
+	"github.com/lockstep-go/lockstep/internal/processtest"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
@@ -36,11 +36,7 @@ func must(t *testing.T, err error) {
 // build compiles the example and returns the path of its program.
 func build(t *testing.T) string {
 	t.Helper()
-	program := filepath.Join(t.TempDir(), "assistant")
-	if out, err := exec.Command("go", "build", "-C", "../../../examples/assistant", "-ldflags=-s -w", "-o", program).CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	return program
+	return processtest.Build(t, "../../..", "./examples/assistant")
 }
 
 func emptyDatabase(t *testing.T) string {

@@ -3,12 +3,12 @@ package boardtest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/processtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
 	"github.com/lockstep-go/lockstep/static/internal/webkittest"
@@ -58,11 +58,7 @@ func build(t *testing.T) string {
 	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
 		t.Skip("runs with LOCKSTEP_TEST_FULL=1")
 	}
-	program := filepath.Join(t.TempDir(), "board")
-	if out, err := exec.Command("go", "build", "-o", program, "../../../examples/board").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	return program
+	return processtest.Build(t, "../../..", "./examples/board")
 }
 
 func TestTwoUsersOnASlowLinkWithKilledServers(t *testing.T) {
