@@ -45,7 +45,8 @@ const (
 )
 
 // rollingReleases are those whose pages stay open during a deploy, and to which a deploy can be rolled back.
-var rollingReleases = releasetest.Sample(releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05)
+var rollingReleases = releasetest.Sample(
+	releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06)
 
 // oldPage is a tab with a page that a release has rendered.
 type oldPage struct {

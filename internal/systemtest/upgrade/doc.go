@@ -4,7 +4,8 @@
 // turns and effects. The current code then completes that work, on SQLite, PostgreSQL and MySQL.
 //
 // From release 0.4 on, the application also leaves jobs in each state, and schedules. It records each attempt at a job, so a job that is
-// lost or runs twice fails the tests. From 0.5 on, it also leaves jobs with the keys of actors.Replace.
+// lost or runs twice fails the tests. From 0.5 on, it also leaves jobs with the keys of actors.Replace. From 0.6 on, it leaves the
+// triggers and counters of a live query's exact keys.
 //
 // A second program, testdata/schedules, checks the occurrences of schedules while 0.4 and the current code take turns.
 //
@@ -12,7 +13,7 @@
 // history. A file never changes, unless the application learns to store more. To write those of one release with its code,
 // which needs pg_dump:
 //
-//	go test ./internal/systemtest/upgrade -run TestWriteDumps/release05 -write
+//	go test ./internal/systemtest/upgrade -run TestWriteDumps/release06 -write
 //
 // A new release needs an entry in the variable releases, and a file like testdata/app/jobs.go for what only it can store.
 //

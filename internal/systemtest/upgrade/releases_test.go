@@ -32,8 +32,9 @@ var (
 	migration3 = release{"migration3", 2, 3, releasetest.Release03, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
 	release04  = release{"release04", 2, 3, releasetest.Release04, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go", "jobs.go"}}
 	release05  = release{"release05", 2, 3, releasetest.Release05, append(slices.Clone(release04.files), "job_keys.go")}
+	release06  = release{"release06", 2, 4, releasetest.Release06, append(slices.Clone(release05.files), "migration4.go")}
 
-	releases = []release{format1, format2, migration3, release04, release05}
+	releases = []release{format1, format2, migration3, release04, release05, release06}
 	// compatible are the releases whose processes can run beside those of the current code.
 	compatible = releases[1:]
 )
@@ -100,6 +101,9 @@ func (r release) startStoring(t *testing.T, program string, db *database) *proce
 	p := start(t, program, "store", db)
 	p.await(t, "open")
 	p.await(t, "stored")
+	if r.migration >= 4 {
+		db.exec(t, app.CountKeys)
+	}
 	return p
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -75,6 +76,9 @@ func (w *work) open(t *testing.T) {
 	cfg := app.Config()
 	if w.format >= 2 {
 		app.AddFormat2(&cfg)
+	}
+	if w.migration >= 4 {
+		app.AddExactKeys(&cfg)
 	}
 	if w.hasJobs() {
 		app.AddJobs(&cfg, func() actors.Client { return w.rt })
@@ -144,6 +148,9 @@ func (w *work) runHere(t *testing.T) {
 	}, []any{profile, before[0].Instance, int64(2)})
 	if w.format >= 2 {
 		t.Run("live query", w.checkLiveQuery)
+	}
+	if w.migration >= 4 {
+		t.Run("live query with a key", w.checkExactKeys)
 	}
 }
 
@@ -487,28 +494,39 @@ func (w *work) checkLiveQuery(t *testing.T) {
 	check(t, err)
 	equal(t, "missing and unused triggers", len(missing)+len(unused), 0)
 
-	var mu sync.Mutex
-	var latest actors.Snapshot
-	typ, id := app.Sales.With(struct{}{}).Address()
-	sales := actors.Address{Type: typ, ID: id}
-	defer w.rt.FollowQuery(sales, func(s actors.Snapshot) {
-		mu.Lock()
-		defer mu.Unlock()
-		latest = s
-	})()
-	_, err = w.rt.ReadQuery(t.Context(), sales)
-	check(t, err)
+	count := w.followCount(t, app.Sales.With(struct{}{}))
 	for n := 1; n <= 2; n++ {
 		w.db.exec(t, fmt.Sprintf("INSERT INTO sales VALUES (%d)", n))
-		eventually(t, "sales", func() any {
-			mu.Lock()
-			defer mu.Unlock()
-			if latest.Rows == nil {
-				return nil
-			}
-			return latest.Rows.Value
-		}, any(&n))
+		eventually(t, "sales", count, n)
 	}
+}
+
+// checkExactKeys changes a key that the release's counters list already.
+func (w *work) checkExactKeys(t *testing.T) {
+	if len(w.db.rows(t, "SELECT 1 FROM lockstep_key_changes")) == 0 {
+		t.Fatal("the release has left no counters of keys")
+	}
+	count := w.followCount(t, app.SalesWithID.With(3))
+	w.db.exec(t, "INSERT INTO sales VALUES (3)")
+	eventually(t, "sales with the id 3", count, 1)
+	w.db.exec(t, "DELETE FROM sales WHERE id = 3")
+	eventually(t, "sales with the id 3", count, 0)
+}
+
+// followCount follows a live query until the test ends. The function returns its latest result, or -1 before the first.
+func (w *work) followCount(t *testing.T, query interface{ Address() (typ, id string) }) func() int {
+	var latest atomic.Int64
+	latest.Store(-1)
+	typ, id := query.Address()
+	address := actors.Address{Type: typ, ID: id}
+	t.Cleanup(w.rt.FollowQuery(address, func(s actors.Snapshot) {
+		if s.Rows != nil {
+			latest.Store(int64(*s.Rows.Value.(*int)))
+		}
+	}))
+	_, err := w.rt.ReadQuery(t.Context(), address)
+	check(t, err)
+	return func() int { return int(latest.Load()) }
 }
 
 func (w *work) tell(t *testing.T, id, text string, options ...actors.CallOption) {

@@ -74,6 +74,8 @@ var (
 	configureKeys      = func(*runtime.Config) {}
 	storeKeys          = func(*writer) {}
 	storeUnhandledKeys = func(*writer) {}
+
+	configureExactKeys = func(*runtime.Config) {}
 )
 
 // running is the runtime of the program.
@@ -93,6 +95,7 @@ func Main() {
 	configureMore(&cfg)
 	configureJobs(&cfg)
 	configureKeys(&cfg)
+	configureExactKeys(&cfg)
 	input := bufio.NewScanner(os.Stdin)
 	if os.Args[1] == "work" {
 		NextVersion()
