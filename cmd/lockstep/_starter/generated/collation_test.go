@@ -9,8 +9,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"example.com/generated/internal/table"
-	"example.com/generated/internal/ui"
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/ui"
 )
 
 // bareDatabase has what migrate creates, without the application's tables.
@@ -64,6 +64,7 @@ func (d bareDatabase) text(query string, args ...any) string {
 const namesForReader = `SELECT string_agg(name, '|' ORDER BY nullif(name, '') COLLATE reader NULLS LAST) FROM texts`
 
 func TestCollationSortsAsAReaderExpects(t *testing.T) {
+	t.Parallel()
 	d := openBareDatabase(t)
 	const names = "_x|(old)|0|0a|1a|007|7|８|10|apple|Apple|Äpple|apples|de la Cruz|Dean|Item 0 z|Item 2|item 3|Item 10|Item 10b|" +
 		"Łukasz|Mueller|Muller|Müller|O'Hara|Öl|Oslo|Strasse|Straße|v1.0.9|v1.2|v1.10|Zoë|Ωμέγα|Москва|"
@@ -72,6 +73,7 @@ func TestCollationSortsAsAReaderExpects(t *testing.T) {
 }
 
 func TestCollationAndItsIndexesFollowTheLanguage(t *testing.T) {
+	t.Parallel()
 	d := openBareDatabase(t, `-- postgres: CREATE INDEX by_name ON texts (nullif(name, '') COLLATE reader DESC NULLS LAST);
 		-- postgres: CREATE VIEW sorted AS SELECT name FROM texts ORDER BY name COLLATE reader;
 		-- postgres: CREATE TABLE tags (name text COLLATE reader PRIMARY KEY);
@@ -105,6 +107,7 @@ func TestAlmostRightLineForPostgreSQLIsLogged(t *testing.T) {
 }
 
 func TestMigrationHasLinesForPostgreSQL(t *testing.T) {
+	t.Parallel()
 	d := openBareDatabase(t,
 		"-- postgres: CREATE INDEX by_a ON texts (name COLLATE reader);\r\n-- postgres: CREATE INDEX by_b ON texts (name); -- why\r\n",
 		"-- postgres: drop this later;\n-- postgres: CREATE INDEX locks the table; so wait\nCREATE INDEX by_c ON texts (name);\n"+

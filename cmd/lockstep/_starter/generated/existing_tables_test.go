@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 
-	"example.com/generated/internal/table"
+	"example.com/myapp/internal/table"
 )
 
 // These tests use the screens that --table has given to the tables of cmd/lockstep/testdata/existing.sql.
@@ -32,6 +32,7 @@ func siteWithUntidyOrder(t *testing.T) (site, *webtest.Visitor) {
 }
 
 func TestEditOfAnExistingTableWritesOnlyWhatTheUserHasChanged(t *testing.T) {
+	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	for _, page := range []*webtest.Page{ada.Get("/orders?edit=1"), ada.Load("/orders?edit=1")} {
 		page.Form("dialog form").Press("Save")
@@ -50,6 +51,7 @@ func TestEditOfAnExistingTableWritesOnlyWhatTheUserHasChanged(t *testing.T) {
 }
 
 func TestNewRowOfAnExistingTableGetsItsLimitsDefaultsAndKey(t *testing.T) {
+	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	form := ada.Get("/orders?new=1").Form("dialog form")
 	for _, price := range []string{"10000", "0.125"} {
@@ -74,6 +76,7 @@ func TestNewRowOfAnExistingTableGetsItsLimitsDefaultsAndKey(t *testing.T) {
 }
 
 func TestAnyKeyOfAnExistingTableHasAnAddress(t *testing.T) {
+	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	for _, link := range ada.Load("/regions").Find("tbody th a") {
 		page := ada.Get(link.Attr("href") + "?edit-row=1")
@@ -91,6 +94,7 @@ func TestAnyKeyOfAnExistingTableHasAnAddress(t *testing.T) {
 }
 
 func TestExistingTableExplainsItsConstraints(t *testing.T) {
+	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	form := ada.Get("/regions?q=north").Form("#selection").Fill("ids", "n~2Fe~20~C3~BC")
 	form.Press("Delete")
@@ -112,6 +116,7 @@ func TestExistingTableExplainsItsConstraints(t *testing.T) {
 }
 
 func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
+	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	s.exec(`CREATE TABLE depots (region varchar(12) REFERENCES "Sales Region" ON DELETE CASCADE); INSERT INTO depots VALUES ('delete')`)
 	s.exec(`CREATE TABLE maps (region varchar(20) REFERENCES "Sales Region" ("Name") ON DELETE SET NULL); INSERT INTO maps VALUES ('South')`)
@@ -130,6 +135,7 @@ func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
 }
 
 func TestUnixMillisecondsAreShownAsATimeOnlyOnSQLite(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.exec(`INSERT INTO "Clerk" VALUES (1, 'Ann', 'Lee', NULL, NULL, 1767322000000, '2026-01-02 03:04:05')`)
 	export := s.download(s.admin("ada"), "/clerks.csv")
@@ -137,6 +143,7 @@ func TestUnixMillisecondsAreShownAsATimeOnlyOnSQLite(t *testing.T) {
 }
 
 func TestValuesOfOtherTypesDoNotBreakAnExistingTable(t *testing.T) {
+	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	if isPostgres(s.config.databaseURL) {
 		s.exec(`UPDATE "Order" SET "Unit Price (" = 'NaN', shipped = 'infinity'`)
@@ -173,6 +180,7 @@ func queryText(t *testing.T, db *sql.DB, query string) string {
 const otherAccounts = `CREATE TABLE goose_db_version AS SELECT 1 AS version_id; CREATE TABLE users AS SELECT 'theirs' AS name`
 
 func TestFirstStartRefusesTheMigrationsOfAnotherProgram(t *testing.T) {
+	t.Parallel()
 	address, db := otherProgram(t, otherAccounts)
 	for range 2 { // the first attempt must leave nothing that passes for an earlier start
 		_, err := openDatabase(t.Context(), address)
@@ -182,6 +190,7 @@ func TestFirstStartRefusesTheMigrationsOfAnotherProgram(t *testing.T) {
 }
 
 func TestApplicationInItsOwnSchemaLeavesTakenNamesAloneOnlyOnPostgreSQL(t *testing.T) {
+	t.Parallel()
 	address, db := otherProgram(t, `CREATE FUNCTION fold(text) RETURNS text LANGUAGE sql RETURN 'mine';
 		CREATE FUNCTION search_form(text) RETURNS text LANGUAGE sql RETURN 'mine'`)
 	_, err := openDatabase(t.Context(), address)

@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/webtest"
 
-	"example.com/generated/internal/table"
+	"example.com/myapp/internal/table"
 )
 
 const fileOfFirstImprint = allImprints + "/m01/file/pdf"
@@ -61,6 +61,7 @@ func (s site) wantKept(what string, file actors.File) {
 }
 
 func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithMill(t)
 	replaced, removed := s.attachPDF(ada, "replaced"), s.attachPDF(ada, "removed")
 	s.waitForDeletion(replaced)
@@ -78,6 +79,7 @@ func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
 }
 
 func TestNewFileWinsOverTheBoxThatRemovesTheOldOne(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithMill(t)
 	old := s.attachPDF(ada, "old")
 	ada.Get(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", old.Digest).Attach("pdf", pdfNamed("new")).Press("Save")
@@ -85,6 +87,7 @@ func TestNewFileWinsOverTheBoxThatRemovesTheOldOne(t *testing.T) {
 }
 
 func TestSaveDropsNoFileThatItsUserHasNotSeen(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithMill(t)
 	replacing := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("hers"))
 	draft := s.attachPDF(ben, "draft")
@@ -109,6 +112,7 @@ func TestSaveDropsNoFileThatItsUserHasNotSeen(t *testing.T) {
 }
 
 func TestRequiredFileCannotBeRemoved(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithFolders(t)
 	fillFolder(ada.Get("/folders/r01?edit-row=1").Form("dialog form")).Press("Save")
 	var owner string
@@ -122,6 +126,7 @@ func TestRequiredFileCannotBeRemoved(t *testing.T) {
 }
 
 func TestFileStaysWhileAnyRowHasIt(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithMill(t)
 	file, rows := s.attachPDF(ada, "kept"), imprintRows.In("acme")
 	errFailed := errors.New("failed")
@@ -149,6 +154,7 @@ func TestFileStaysWhileAnyRowHasIt(t *testing.T) {
 }
 
 func TestFileIsRefusedForAColumnWithoutItsForeignKey(t *testing.T) {
+	t.Parallel()
 	type Paper struct {
 		ID   string      `db:"id" fieldtag:"title" form:"server"`
 		Scan actors.File `db:"scan" form:"server"`
@@ -163,6 +169,7 @@ func TestFileIsRefusedForAColumnWithoutItsForeignKey(t *testing.T) {
 }
 
 func TestPictureHasAPreviewAndItsLimitIsStated(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithFolders(t)
 	page := ada.Load("/folders/r01?edit-row=1")
 	want(t, "limit", page.Text(".upload small"), "Up to 100 kB")

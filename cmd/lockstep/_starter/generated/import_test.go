@@ -16,9 +16,9 @@ import (
 	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/webtest"
 
-	"example.com/generated/internal/csvimport"
-	"example.com/generated/internal/table"
-	"example.com/generated/internal/value"
+	"example.com/myapp/internal/csvimport"
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
 )
 
 // uploadCSV returns the page that follows the upload of a file into a list.
@@ -70,8 +70,9 @@ func (s site) waitForCount(table string, count int) {
 }
 
 func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
+	t.Parallel()
 	folder := t.TempDir()
-	s := openSiteOn(t, emptyDatabase(t), func(cfg *config) { cfg.fileStore = files.Dir(folder) })
+	s := openSiteOn(t, migratedDatabase(t), func(cfg *config) { cfg.fileStore = files.Dir(folder) })
 	ada, ben := s.user("ada"), s.user("ben")
 	confirmCSV(uploadCSV(ben, "/contacts", "Email\nben@example.com"))
 	confirmCSV(uploadCSV(ada, "/contacts", "Email,Sku\nold@example.com,O’K"))
@@ -107,6 +108,7 @@ func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
 }
 
 func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	confirmCSV(uploadCSV(ada, "/categories", "Name\nTea, green"))
@@ -127,6 +129,7 @@ func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
 }
 
 func TestImportFindsOnlyTheLabelsOfItsTeam(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	s.user("cy")
 	s.join("cy", "beta", "owner")
@@ -149,6 +152,7 @@ func (s site) startedStep(page *webtest.Page) actors.JobCall[csvimport.Step] {
 }
 
 func TestImportEndsWithTheRightOfItsUser(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	his, hers := checkCSV(ben, "/teams/acme/clients", "Name\nMill"), checkCSV(ada, "/teams/acme/clients", "Name,Email\nFarm,none")
 	job := s.startedStep(his)
@@ -171,7 +175,8 @@ func TestImportEndsWithTheRightOfItsUser(t *testing.T) {
 }
 
 func TestRepeatedJobsAndARestartStoreEachRowOnce(t *testing.T) {
-	database := emptyDatabase(t)
+	t.Parallel()
+	database := migratedDatabase(t)
 	t.Run("first process", func(t *testing.T) {
 		s := openSiteOn(t, database)
 		job := s.startedStep(checkCSV(s.user("ada"), "/categories", numberedCSV("Name", "Name NN", 1500)))
@@ -191,6 +196,7 @@ func TestRepeatedJobsAndARestartStoreEachRowOnce(t *testing.T) {
 }
 
 func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	s.exec(`INSERT INTO folders (id, owner, created, name) SELECT 'top', id, 1, 'Top' FROM users`)
@@ -202,6 +208,7 @@ func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 
 // The parts share a site, because it takes longer to create than they take to run.
 func TestImportIntoAnExistingTableFollowsItsKeysZonesAndIndexes(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.admin("ada")
 	for _, check := range []func(*testing.T, site, *webtest.Visitor){checkImportedKeys, checkImportedOffsets, checkImportedIndexes} {
@@ -253,6 +260,7 @@ func checkImportedOffsets(t *testing.T, s site, _ *webtest.Visitor) {
 }
 
 func TestUnreadableFileIsRefusedWithItsCause(t *testing.T) {
+	t.Parallel()
 	ada := openSite(t).user("ada")
 	for content, cause := range map[string]string{
 		"PK\x03\x04\x14\x00":              "spreadsheet's own format",

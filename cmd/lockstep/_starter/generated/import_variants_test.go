@@ -23,9 +23,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
-	"example.com/generated/internal/csvimport"
-	"example.com/generated/internal/table"
-	"example.com/generated/internal/value"
+	"example.com/myapp/internal/csvimport"
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
 )
 
 // directHost runs the jobs of an import in the test's goroutine.
@@ -94,6 +94,7 @@ func (s site) exportedSamples() string {
 
 // Outside of "make full", this test imports a fifth of its 180 variants.
 func TestVariantsOfAFileGiveTheSameRows(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	clean := "\uFEFFA,B,C,D,E,F,G,H\r\n\"Café “Zoë”, 5\"\" €\",1200,1.234,1234.50,Yes,2027-03-04 09:05:00,x,\r\n" +
@@ -145,6 +146,7 @@ func saveVariant(t *testing.T, rows [][]string, separator rune, layout int) stri
 }
 
 func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	for content, result := range map[string]string{
@@ -176,6 +178,7 @@ func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
 }
 
 func TestRandomExportImportsToEqualRows(t *testing.T) {
+	t.Parallel()
 	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("LOCKSTEP_TEST_SEED"), "1"), 10, 64)
 	random := rand.New(rand.NewPCG(seed, 0))
 	words := strings.Fields(`' " , ; = + - @ 007 1,200 3/4 true é 中 ="1" #N/A Name 'Tis`)
@@ -205,6 +208,7 @@ func sortedLines(text string) string {
 }
 
 func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	for _, file := range [][2]string{

@@ -15,12 +15,13 @@ import (
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 
-	"example.com/generated/internal/table"
+	"example.com/myapp/internal/table"
 )
 
 // Random users work in several teams and tabs, on two processes. Each row has a word of its own. A ledger knows who was a member of the
 // row's team at its commit or since, and looks for the word in all bytes that the others have received.
 func TestNoWordReachesAnOutsider(t *testing.T) {
+	t.Parallel()
 	w := openWorld(t, false)
 	w.play()
 	for _, leak := range w.leaks {
@@ -33,6 +34,7 @@ func TestNoWordReachesAnOutsider(t *testing.T) {
 }
 
 func TestLedgerFindsAQueryThatDoesNotFollowItsRule(t *testing.T) {
+	t.Parallel()
 	w := openWorld(t, true)
 	w.play()
 	if len(w.leaks) == 0 {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 
-	"example.com/generated/internal/table"
+	"example.com/myapp/internal/table"
 )
 
 const editOfFirstImprint = allImprints + "/m01?edit-row=1"
@@ -39,6 +39,7 @@ func (s site) storedLines(imprint string) string {
 }
 
 func TestLinesAreChangedAddedAndRemovedInOneSave(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithLines(t)
 	page, list := ben.Get(allImprints+"/m01"), ben.Get(allImprints+"?page=2")
 	form := ada.Load(editOfFirstImprint).Form("dialog form")
@@ -56,6 +57,7 @@ func TestLinesAreChangedAddedAndRemovedInOneSave(t *testing.T) {
 }
 
 func TestLineCannotTakeTheIDOrTheServiceOfAnother(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithLines(t)
 	add := func(lines string) int {
 		return s.post(ada, allImprints, `{"subject": "New", "composer_id": "mill", "status": "draft", "due": "2027-01-01", "lines": [`+lines+`]}`)
@@ -74,6 +76,7 @@ func TestLineCannotTakeTheIDOrTheServiceOfAnother(t *testing.T) {
 }
 
 func TestEditOfALineMergesWithThatOfAnotherField(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithLines(t)
 	subject, stale := ada.Load(editOfFirstImprint).Form("dialog form"), ada.Load(editOfFirstImprint).Form("dialog form")
 	line := ben.Load(editOfFirstImprint).Form("dialog form")
@@ -87,6 +90,7 @@ func TestEditOfALineMergesWithThatOfAnotherField(t *testing.T) {
 }
 
 func TestOldLineThatBreaksACheckDoesNotBlockOtherFields(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithLines(t)
 	s.exec(`UPDATE imprint_lines SET quantity = 0 WHERE id = 'a'`)
 	ada.Get(editOfFirstImprint).Form("dialog form").Fill("subject", "Saved").Press("Save")
@@ -98,6 +102,7 @@ func TestOldLineThatBreaksACheckDoesNotBlockOtherFields(t *testing.T) {
 }
 
 func TestLinesGoWithTheirParentAndKeepTheirService(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithLines(t)
 	form := ada.Get("/teams/acme/services").Form("#selection")
 	form.Fill("ids", "jam").Press("Delete")
@@ -110,6 +115,7 @@ func TestLinesGoWithTheirParentAndKeepTheirService(t *testing.T) {
 }
 
 func TestLinesAreAllRemovedOnlyOnPurpose(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithLines(t)
 	rows := imprintRows.In("acme")
 	q := rows.Select()

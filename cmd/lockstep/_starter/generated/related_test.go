@@ -34,6 +34,7 @@ func siteWithMill(t *testing.T) (s site, ada, ben *webtest.Visitor) {
 }
 
 func TestListStaysOnThePageOfItsParent(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithMill(t)
 	page := ada.Get(millsPage)
 	want(t, "address", page.URL(), millsPage+"/imprints")
@@ -54,6 +55,7 @@ func TestListStaysOnThePageOfItsParent(t *testing.T) {
 }
 
 func TestEditOfAParentReturnsToItsTab(t *testing.T) {
+	t.Parallel()
 	_, ada, ben := siteWithMill(t)
 	const tab = millsPage + "/imprints?page=2&sort=due"
 	other := ben.Get(millsPage)
@@ -75,6 +77,7 @@ func TestEditOfAParentReturnsToItsTab(t *testing.T) {
 }
 
 func TestPageOfAnUnknownRowIsNotFound(t *testing.T) {
+	t.Parallel()
 	s, _, ben := siteWithMill(t)
 	for _, id := range []string{"mill", "none"} {
 		for _, rest := range []string{"", "/imprints", "/imprints?new=1"} {
@@ -87,6 +90,7 @@ func TestPageOfAnUnknownRowIsNotFound(t *testing.T) {
 }
 
 func TestTabIsHiddenAndRefusedWithoutItsRight(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithMill(t)
 	for _, f := range s.features {
 		for i := range f.related {
@@ -99,6 +103,7 @@ func TestTabIsHiddenAndRefusedWithoutItsRight(t *testing.T) {
 }
 
 func TestOverdueImprintIsRemindedOnce(t *testing.T) {
+	t.Parallel()
 	s, _, _ := siteWithLines(t)
 	s.exec(`UPDATE composers SET email = 'mill@example.com'; UPDATE imprints SET status = 'sent' WHERE id IN ('m01', 'm02')`)
 	s.exec(`UPDATE imprints SET due = '2027-01-02' WHERE id = 'm02'`)

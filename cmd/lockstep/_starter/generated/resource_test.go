@@ -12,6 +12,7 @@ import (
 // These tests run in an application with the checkedResources of cmd/lockstep/generate_test.go.
 
 func TestSearchIgnoresCaseAndUnicodeForm(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithProducts(t)
 	for i, name := range []string{"Ölmühle", "O\u0308lmu\u0308hle", "ΟΔΟΣ", "İzmir", `50%_\`, "Москва"} {
 		s.exec(fmt.Sprintf(`UPDATE products SET name = '%s' WHERE id = 'r0%d'`, name, i+1))
@@ -25,6 +26,7 @@ func TestSearchIgnoresCaseAndUnicodeForm(t *testing.T) {
 }
 
 func TestTextStaysTextInTheExport(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithProducts(t)
 	for name, cell := range map[string]string{
 		"=1+1": "'=1+1", " @SUM(A1)": "' @SUM(A1)", "-x": "'-x", "007": "'007", "1e5": "'1e5", "3/4": "'3/4", "Mar 4": "'Mar 4", "TRUE": "'TRUE",
@@ -40,6 +42,7 @@ func TestTextStaysTextInTheExport(t *testing.T) {
 }
 
 func TestCountStopsAndEachRowIsOnOnePage(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	s.exec(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 275)
@@ -62,6 +65,7 @@ func TestCountStopsAndEachRowIsOnOnePage(t *testing.T) {
 }
 
 func TestOptionalFieldsCanBeLeftEmptyAndEmptied(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithSamples(t)
 	const empty = `samples WHERE a = '' AND b IS NULL AND c IS NULL AND d IS NULL AND e IS NULL AND f IS NULL AND g = '' AND h_id IS NULL`
 	page := ada.Get("/samples?new=1")
@@ -71,7 +75,7 @@ func TestOptionalFieldsCanBeLeftEmptyAndEmptied(t *testing.T) {
 
 	s.exec(`UPDATE samples SET h_id = 'r02' WHERE id = 'r01'`)
 	form := ada.Get("/samples?edit=r01").Form("dialog form")
-	for _, name := range strings.Fields("a b c d e f g h_id") {
+	for name := range strings.FieldsSeq("a b c d e f g h_id") {
 		form.Fill(name, "")
 	}
 	form.Press("Save")
@@ -79,6 +83,7 @@ func TestOptionalFieldsCanBeLeftEmptyAndEmptied(t *testing.T) {
 }
 
 func TestEditKeepsWhatItDoesNotTouch(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithSamples(t)
 	s.exec(`UPDATE samples SET f = '2026-03-04 09:05:07.123456', c = 0.30000000000000004, b = 9007199254740993 WHERE id = 'r01'`)
 	ada.Get("/samples?edit=r01").Form("dialog form").Fill("a", " New ").Press("Save")
@@ -86,6 +91,7 @@ func TestEditKeepsWhatItDoesNotTouch(t *testing.T) {
 }
 
 func TestDialogShowsRepeatedRefusalsWithoutJavaScript(t *testing.T) {
+	t.Parallel()
 	_, ada, _ := siteWithProducts(t)
 	for dialog, button := range map[string]string{"new=1": "Add product", "edit=r01": "Save"} {
 		page := ada.Load("/products?sort=price&" + dialog)
@@ -99,6 +105,7 @@ func TestDialogShowsRepeatedRefusalsWithoutJavaScript(t *testing.T) {
 }
 
 func TestRowInUseIsNotDeleted(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithSamples(t)
 	s.exec(`UPDATE samples SET h_id = 'r30' WHERE id = 'r29'`)
 	form := ada.Get("/samples").Form("#selection")
@@ -111,6 +118,7 @@ func TestRowInUseIsNotDeleted(t *testing.T) {
 }
 
 func TestForgottenNumberIsNotStoredAsZero(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithProducts(t)
 	form := ada.Get("/products?new=1").Form("dialog form")
 	want(t, "new", form.Values().Get("price")+form.Values().Get("stock"), "")
@@ -119,6 +127,7 @@ func TestForgottenNumberIsNotStoredAsZero(t *testing.T) {
 }
 
 func TestComboboxOffersAnExactMatchAmongMany(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithSamples(t)
 	s.exec(`UPDATE samples SET a = CASE id WHEN 'r30' THEN 'Tea' ELSE 'Black tea' END`)
 	ada.Get("/samples?new=1").Form("dialog form").Choose("h_id", "tea", "Tea").Fill("c", "1,5").Press("Add sample")
@@ -126,6 +135,7 @@ func TestComboboxOffersAnExactMatchAmongMany(t *testing.T) {
 }
 
 func TestOtherProgramsCannotBreakTheListWithANumber(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithSamples(t)
 	for _, change := range []string{"b = ''", "c = 'none'", "d = d * 1.001", "e = -1"} {
 		_ = s.db.exec(t.Context(), `UPDATE samples SET `+change) // the database refuses or rounds it
@@ -134,6 +144,7 @@ func TestOtherProgramsCannotBreakTheListWithANumber(t *testing.T) {
 }
 
 func TestListShowsARenamedReference(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithProducts(t)
 	page := ada.Get("/products")
 	s.exec(`UPDATE categories SET name = '<Tools>'`)

@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/text/unicode/rangetable"
 
-	"example.com/generated/internal/table"
+	"example.com/myapp/internal/table"
 )
 
 // found returns the names that a search finds, separated by |. It checks that the conditions for a text index find the same.
@@ -39,6 +39,7 @@ func (d bareDatabase) found(search string) string {
 
 // Each text finds those of its group, and no other.
 func TestSearchFindsTextsThatLookAlike(t *testing.T) {
+	t.Parallel()
 	groups := []string{
 		"O'Hara|o’hara|O‘HARA|O`Hara|O´Hara|Oʼhara|Ohara", "Café|cafe|CAFE\u0301|Ｃａｆｅ|𝐂𝐚𝐟𝐞", "Straße|STRASSE|STRAẞE", "ﬂuﬀ|Fluff",
 		"Diyarbakır|DİYARBAKIR|diyarbakir", "Οδός|ΟΔΟΣ|οδοσ", "Søren|SOREN", "Łódź|lodz", "Đặng|Ðang|dang", "Æsir|aesir", "Œuvre|oeuvre",
@@ -57,6 +58,7 @@ func TestSearchFindsTextsThatLookAlike(t *testing.T) {
 }
 
 func TestSearchFollowsTheHabitsOfSearchBoxes(t *testing.T) {
+	t.Parallel()
 	d := openBareDatabase(t)
 	d.insert("John \n Smith|Smith, John|50%|a_b|a\\b|-5|C#|Nr. 1042|Why?|é[^]{x}")
 	d.exec(`INSERT INTO texts VALUES ('Ada', 'Lovelace')`)
@@ -111,6 +113,7 @@ func randomTexts(count int) []string {
 
 // Indexes store these results, so a function with other results needs another name. Both databases have the same digests.
 func TestSearchFunctionsKeepTheirResults(t *testing.T) {
+	t.Parallel()
 	d := openBareDatabase(t)
 	want(t, "fold of characters", d.digest("fold", knownCharacters()), "d339dd2fda046d1d")
 	want(t, "fold of texts", d.digest("fold", randomTexts(5000)), "f5a9495a035f2a51")
@@ -121,6 +124,7 @@ func TestSearchFunctionsKeepTheirResults(t *testing.T) {
 }
 
 func TestSearchShortcutsLoseNoRow(t *testing.T) {
+	t.Parallel()
 	d := openBareDatabase(t)
 	texts := randomTexts(120)
 	d.insert(strings.Join(texts, "|"))

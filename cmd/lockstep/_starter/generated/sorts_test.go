@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"example.com/generated/internal/table"
+	"example.com/myapp/internal/table"
 )
 
 func TestEmptyCellsComeLastInBothDirections(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithContacts(t)
 	s.exec(`
 		DELETE FROM contacts WHERE created > 4;
@@ -31,6 +32,7 @@ func TestEmptyCellsComeLastInBothDirections(t *testing.T) {
 
 // The generator writes the indexes, and package table the orders. This test keeps them equal.
 func TestEachOrderFollowsAnIndex(t *testing.T) {
+	t.Parallel()
 	s, onPostgres := openSite(t), os.Getenv("TEST_DATABASE_URL") != ""
 	for _, c := range []struct {
 		list         func(table.ListState) table.Query

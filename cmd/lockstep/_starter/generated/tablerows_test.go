@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"example.com/generated/internal/table"
-	"example.com/generated/internal/value"
+	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
 )
 
 // idOfUser returns the value of the column owner for a user.
@@ -21,6 +21,7 @@ func (s site) idOfUser(name string) (id string) {
 }
 
 func TestEachStatementStaysWithItsOwner(t *testing.T) {
+	t.Parallel()
 	s, _, _ := siteWithProducts(t)
 	ctx, ada, ben := t.Context(), s.idOfUser("ada"), s.idOfUser("ben")
 	hers, err := productRows.In(ada).Read(ctx, s.db, "r01")
@@ -51,6 +52,7 @@ func TestEachStatementStaysWithItsOwner(t *testing.T) {
 }
 
 func TestRunningBuildSurvivesANewColumn(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithCategories(t)
 	list, editor := ada.Get("/categories"), ada.Get("/categories?edit=r30")
 	s.exec(`ALTER TABLE categories ADD COLUMN color text NOT NULL DEFAULT ''; UPDATE categories SET color = 'red'`)
@@ -62,6 +64,7 @@ func TestRunningBuildSurvivesANewColumn(t *testing.T) {
 }
 
 func TestEditAcceptsTheOldProblemsOfOtherFields(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithProducts(t)
 	long := " " + strings.Repeat("x", 300)
 	s.exec(`UPDATE categories SET name = ''; UPDATE products SET status = 'gone', name = '` + long + `'`)
@@ -76,6 +79,7 @@ func TestEditAcceptsTheOldProblemsOfOtherFields(t *testing.T) {
 }
 
 func TestUniqueValueIsRefusedAtItsFieldWithinItsOwner(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithContacts(t)
 	s.exec(`UPDATE contacts SET sku = 'O''Hara' WHERE id = 'r02'`)
 	for field, taken := range map[string]string{"email": " SAMPLE02@example.com", "sku": "o’hara\u200b", "number": "2"} {
@@ -90,6 +94,7 @@ func TestUniqueValueIsRefusedAtItsFieldWithinItsOwner(t *testing.T) {
 }
 
 func TestRefusedDeleteNamesTheRowsAndWhatUsesThem(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithCategories(t)
 	s.exec(`
 		CREATE TABLE shelf_signs (front text REFERENCES categories (id) ON DELETE RESTRICT, back text REFERENCES categories);
@@ -130,6 +135,7 @@ func TestUnexpectedConstraintIsLoggedWithoutItsValue(t *testing.T) {
 }
 
 func TestReferenceShowsItsRowAsItsOwnListDoes(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithVisits(t)
 	visits := ada.Get("/visits")
 	s.exec(`UPDATE fees SET amount = 123450 WHERE amount = 1`)
@@ -144,6 +150,7 @@ func TestReferenceShowsItsRowAsItsOwnListDoes(t *testing.T) {
 }
 
 func TestListFindsATitleAsItIsShown(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithVisits(t)
 	s.exec(`UPDATE fees SET amount = 123450 WHERE amount = 1; UPDATE fees SET amount = 1234500 WHERE amount = 2`)
 	for _, search := range []string{"$1,234.50", "1234,5"} {
@@ -158,6 +165,7 @@ func TestListFindsATitleAsItIsShown(t *testing.T) {
 }
 
 func TestOwnStatementFillsFieldsByName(t *testing.T) {
+	t.Parallel()
 	s, _, _ := siteWithProducts(t)
 	type total struct {
 		Status string      `db:"status"`

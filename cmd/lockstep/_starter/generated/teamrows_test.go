@@ -10,6 +10,7 @@ import (
 )
 
 func TestDealKeepsASellerWhoHasLeft(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithDeals(t)
 	s.join("ben", "acme", "member")
 	ada.Get("/teams/acme/deals?edit=r30").Form("dialog form").Choose("seller_id", "be", "ben").Press("Save")
@@ -33,6 +34,7 @@ func TestDealKeepsASellerWhoHasLeft(t *testing.T) {
 }
 
 func TestPushedDialogOffersOnlyTheRowsOfItsTeam(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := siteWithDeals(t)
 	s.join("ada", "beta", "member")
 	page := ada.Get("/teams/acme/deals?edit=r01")
@@ -44,6 +46,7 @@ func TestPushedDialogOffersOnlyTheRowsOfItsTeam(t *testing.T) {
 }
 
 func TestEmptyTeamReadsAndWritesNothing(t *testing.T) {
+	t.Parallel()
 	s, _, _ := siteWithClients(t)
 	s.exec(`INSERT INTO teams (id, created, name) VALUES ('', 0, 'Default of a migration')`)
 	s.exec(`UPDATE clients SET team_id = ''`)
@@ -63,12 +66,14 @@ func TestEmptyTeamReadsAndWritesNothing(t *testing.T) {
 }
 
 func TestValueIsUniqueOnlyInItsTeam(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithClients(t)
 	want(t, "acme", s.post(ada, "/teams/acme/clients", `{"name": "Sample 01"}`), http.StatusUnprocessableEntity)
 	want(t, "beta", s.post(ben, "/teams/beta/clients", `{"name": "Sample 01"}`), http.StatusOK)
 }
 
 func TestRowsThatReferToEachOtherAreDeletedOnlyWithTheirTeam(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := siteWithStages(t)
 	s.exec(`INSERT INTO clients (id, team_id, created, name) VALUES ('c', 'acme', 1, 'Mill')`)
 	s.exec(`UPDATE deals SET client_id = 'c', seller_id = id WHERE team_id = 'acme'`)

@@ -22,6 +22,7 @@ func (s site) keyOfUser(name string) string {
 }
 
 func TestTeamKeepsAnOwnerIfTwoActAtOnce(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	forms := map[string]string{"/leave": `{}`, "/remove": `{OTHER}`, "/role": `{OTHER, "role": "member"}`}
 	for range 3 {
@@ -44,6 +45,7 @@ func TestTeamKeepsAnOwnerIfTwoActAtOnce(t *testing.T) {
 }
 
 func TestTeamOwnerWhoIsDemotedAfterTheRuleChangesNothing(t *testing.T) {
+	t.Parallel()
 	s, _, _ := openTeamSite(t)
 	var ben User
 	must(t, s.db.QueryRow(`SELECT id FROM users WHERE name = 'ben'`).Scan(&ben.ID))
@@ -62,6 +64,7 @@ func TestTeamOwnerWhoIsDemotedAfterTheRuleChangesNothing(t *testing.T) {
 }
 
 func TestTeamInvitationEnds(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	cy := s.user("cy")
 	const invitation = `{"email": "cy@example.com"}`
@@ -93,6 +96,7 @@ func TestTeamInvitationEnds(t *testing.T) {
 }
 
 func TestTeamInvitationCannotBeAbused(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	cy := s.user("cy")
 	want(t, "invite a member", s.post(ada, acmePage, `{"email": "BEN@example.com"}`), http.StatusUnprocessableEntity)
@@ -110,6 +114,7 @@ func TestTeamInvitationCannotBeAbused(t *testing.T) {
 }
 
 func TestTeamIDsThatAreForgedFindNothing(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := openTeamSite(t)
 	s.user("eve")
 	s.join("eve", "beta", "owner")
@@ -126,6 +131,7 @@ func TestTeamIDsThatAreForgedFindNothing(t *testing.T) {
 }
 
 func TestTeamRuleNeedsNoSecondConnectionAndSurvivesAnOutage(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := openTeamSite(t)
 	s.db.SetMaxOpenConns(1)
 	ctx := s.withTeamAccess(t.Context(), Team{ID: "acme", Role: "owner"})
@@ -137,6 +143,7 @@ func TestTeamRuleNeedsNoSecondConnectionAndSurvivesAnOutage(t *testing.T) {
 }
 
 func TestTeamIsReachedFromTheStartPageAndTheSwitcher(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	want(t, "with one team", ada.Load("/").URL(), "/teams/acme/customers")
 	s.join("ben", "beta", "owner")
@@ -152,6 +159,7 @@ func TestTeamIsReachedFromTheStartPageAndTheSwitcher(t *testing.T) {
 }
 
 func TestTeamPageWithOnlyAnActorEndsAfterARemovalBySQL(t *testing.T) {
+	t.Parallel()
 	s, _, ben := openTeamSite(t)
 	pages := []*webtest.Page{ben.Get("/teams/acme/scoreboard"), ben.Get("/teams/acme/scoreboard", webtest.LongPolling())}
 	s.exec(`DELETE FROM memberships WHERE role = 'member'`)
@@ -161,6 +169,7 @@ func TestTeamPageWithOnlyAnActorEndsAfterARemovalBySQL(t *testing.T) {
 }
 
 func TestTeamIsDeletedWithItsRowsAndActors(t *testing.T) {
+	t.Parallel()
 	s, ada, ben := openTeamSite(t)
 	s.join("ada", "beta", "owner")
 	s.exec(`INSERT INTO clients (id, team_id, created, name) SELECT id, id, 1, 'Client' FROM teams`)
@@ -188,6 +197,7 @@ func TestTeamIsDeletedWithItsRowsAndActors(t *testing.T) {
 }
 
 func TestTeamNamesAreComparedAsPeopleTypeThem(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := openTeamSite(t)
 	want(t, "rename", s.post(ada, acmePage+"/rename", `{"name": "Ada’s"}`), http.StatusOK)
 	want(t, "rename to another case", s.post(ada, acmePage+"/rename", `{"name": "ADA’s"}`), http.StatusOK)
@@ -197,12 +207,14 @@ func TestTeamNamesAreComparedAsPeopleTypeThem(t *testing.T) {
 }
 
 func TestMemberLeavesATeamWhoseOwnerAnotherProgramHasDeleted(t *testing.T) {
+	t.Parallel()
 	s, _, ben := openTeamSite(t)
 	s.exec(`DELETE FROM users WHERE name = 'ada'`)
 	want(t, "status", s.post(ben, acmePage+"/leave", `{}`), http.StatusOK)
 }
 
 func TestMembersWithEqualNamesCanBeToldApart(t *testing.T) {
+	t.Parallel()
 	s, ada, _ := openTeamSite(t)
 	s.exec(`UPDATE users SET name = 'Alex'`)
 	form := ada.Get("/teams/acme/deals?new=1").Form("dialog form").Fill("title", "Tea")

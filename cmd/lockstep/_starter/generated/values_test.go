@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"example.com/generated/internal/value"
+	"example.com/myapp/internal/value"
 )
 
 // The values that people type are in cmd/lockstep/testdata/typed.txt.
@@ -37,6 +37,7 @@ func TestAnyStoredValueSurvivesJSON(t *testing.T) {
 }
 
 func TestProgramCanSendNoValueThatAFormRefuses(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	for _, document := range []string{`{"f":"soon"}`, `{"f":"0027-03-04T09:05"}`, `{"d":"1,200"}`, `{"d":"1000000000000000"}`} {

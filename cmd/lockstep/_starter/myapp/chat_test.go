@@ -7,6 +7,7 @@ import (
 )
 
 func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada").Get(chatPath)
 	ben := s.user("ben").Get(chatPath)
@@ -21,6 +22,7 @@ func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
 
 // Without JavaScript, a refused form is shown at the address to which it was sent. A sign-in leads back to that address.
 func TestRefusedPostIsShownAtTheAddressOfThePage(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	page := ada.Load(chatPath)

@@ -19,6 +19,7 @@ func (s site) requestLink(path, email string) *webtest.Page {
 }
 
 func TestResetReplacesThePasswordAndEndsSessions(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	thief := s.user("ada")
 	openPage := thief.Get(livePath())
@@ -38,6 +39,7 @@ func TestResetReplacesThePasswordAndEndsSessions(t *testing.T) {
 }
 
 func TestLinkWorksOnceAndEndsTheOthers(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	s.requestLink("/forgot-password", "ada@example.com")
@@ -53,6 +55,7 @@ func TestLinkWorksOnceAndEndsTheOthers(t *testing.T) {
 }
 
 func TestJobThatIsLateForAResetSendsNoLink(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	acc, err := accountFrom(s.db.QueryRow(selectAccount))
@@ -66,6 +69,7 @@ func TestJobThatIsLateForAResetSendsNoLink(t *testing.T) {
 }
 
 func TestLinkIsStoredAsAHashAndExpires(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.requestLink("/register", "ada@example.com")
 	link := s.nextLink()
@@ -77,6 +81,7 @@ func TestLinkIsStoredAsAHashAndExpires(t *testing.T) {
 }
 
 func TestAnswersDoNotRevealWhoHasAnAccount(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	unknown := s.requestLink("/forgot-password", "eve@example.com").Text("main")
@@ -90,6 +95,7 @@ func TestAnswersDoNotRevealWhoHasAnAccount(t *testing.T) {
 }
 
 func TestMailboxCannotBeFlooded(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	for range 3 {
 		want(t, "page", s.requestLink("/register", "ada@example.com").URL(), "/link-sent")
@@ -99,6 +105,7 @@ func TestMailboxCannotBeFlooded(t *testing.T) {
 }
 
 func TestResetsForAnUnknownAddressDoNotBlockItsRegistration(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	for range 3 {
 		s.requestLink("/forgot-password", "ada@example.com")
@@ -108,6 +115,7 @@ func TestResetsForAnUnknownAddressDoNotBlockItsRegistration(t *testing.T) {
 }
 
 func TestPasswordIsLongAndMayHaveAnyCharacters(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.requestLink("/register", "ada@example.com")
 	form := s.Visitor().Get(s.nextLink()).Form("main form").Fill("name", "Ada")
@@ -121,6 +129,7 @@ func TestPasswordIsLongAndMayHaveAnyCharacters(t *testing.T) {
 }
 
 func TestCleanupDeletesOnlyWhatHasExpired(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	s.requestLink("/register", "typo@example.com")

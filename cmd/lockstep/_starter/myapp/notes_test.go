@@ -17,6 +17,7 @@ func addNote(browser *webtest.Visitor, text string) string {
 }
 
 func TestNoteAppearsInOtherWindows(t *testing.T) {
+	t.Parallel()
 	ada := openSite(t).user("ada")
 	otherWindow := ada.Get("/notes")
 	addNote(ada, "Buy milk")
@@ -24,12 +25,14 @@ func TestNoteAppearsInOtherWindows(t *testing.T) {
 }
 
 func TestBlankNoteIsRefused(t *testing.T) {
+	t.Parallel()
 	form := openSite(t).user("ada").Get("/notes").Form("main form")
 	form.Fill("text", " ").Submit()
 	want(t, "error", form.Errors()["text"], "Enter 1 to 500 characters.")
 }
 
 func TestEditsInTwoWindowsDoNotOverwriteEachOther(t *testing.T) {
+	t.Parallel()
 	ada := openSite(t).user("ada")
 	path := addNote(ada, "Buy milk")
 	list := ada.Get("/notes")
@@ -45,6 +48,7 @@ func TestEditsInTwoWindowsDoNotOverwriteEachOther(t *testing.T) {
 }
 
 func TestDeletedNoteLeavesTheList(t *testing.T) {
+	t.Parallel()
 	ada := openSite(t).user("ada")
 	path := addNote(ada, "Buy milk")
 	list := ada.Get("/notes")
@@ -53,6 +57,7 @@ func TestDeletedNoteLeavesTheList(t *testing.T) {
 }
 
 func TestNoteIsOnlyForItsOwner(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	path := addNote(s.user("ada"), "Buy milk")
 	ben := s.user("ben")
@@ -69,6 +74,7 @@ func TestNoteIsOnlyForItsOwner(t *testing.T) {
 }
 
 func TestOlderNotesAreOnFurtherPages(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	// None of them has a time, as after an import.
@@ -95,6 +101,7 @@ func TestOlderNotesAreOnFurtherPages(t *testing.T) {
 }
 
 func TestFormOfAnEndedSessionLeadsToTheSignInAndBack(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	path := addNote(ada, "Buy milk")

@@ -16,6 +16,7 @@ func tryChange(browser *webtest.Visitor, current, next string) string {
 }
 
 func TestChangeOfPasswordEndsOtherSessionsAndLinks(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	thief := s.Visitor()
@@ -35,6 +36,7 @@ func TestChangeOfPasswordEndsOtherSessionsAndLinks(t *testing.T) {
 }
 
 func TestStolenSessionCannotGuessThePassword(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	thief := s.user("ada")
 	for range 10 {
@@ -50,6 +52,7 @@ func TestStolenSessionCannotGuessThePassword(t *testing.T) {
 
 // A password manager would store the new password under the address that the form shows.
 func TestFormOfOneUserDoesNotChangeThePasswordOfAnother(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ben")
 	shared := s.user("ada")

@@ -9,6 +9,7 @@ import (
 )
 
 func TestPrometheusGetsTheFiguresOfLockstepAndGo(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.config.metricsAddr = "127.0.0.1:0"
 	server, err := s.serveMetrics()
@@ -29,6 +30,7 @@ func TestPrometheusGetsTheFiguresOfLockstepAndGo(t *testing.T) {
 }
 
 func TestBusyPortForPrometheusIsReported(t *testing.T) {
+	t.Parallel()
 	other, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	defer func() { must(t, other.Close()) }()

@@ -23,6 +23,7 @@ func trySignIn(browser *webtest.Visitor, email, password string) string {
 }
 
 func TestUnknownAddressGetsTheAnswerOfAWrongPassword(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	want(t, "wrong password", trySignIn(s.Visitor(), "ada@example.com", "guess"), wrongPassword)
@@ -31,6 +32,7 @@ func TestUnknownAddressGetsTheAnswerOfAWrongPassword(t *testing.T) {
 }
 
 func TestSignInLeadsBackOnlyToThisSite(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	page := s.Visitor().Load("/change-password?from=mail")
@@ -45,6 +47,7 @@ func TestSignInLeadsBackOnlyToThisSite(t *testing.T) {
 }
 
 func TestStrangerIsLimitedAndDoesNotLockTheUserOut(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	stranger := s.from("203.0.113.1")
@@ -59,6 +62,7 @@ func TestStrangerIsLimitedAndDoesNotLockTheUserOut(t *testing.T) {
 }
 
 func TestManyStrangersDoNotLockOutAKnownBrowser(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	ben := s.user("ben")
@@ -72,6 +76,7 @@ func TestManyStrangersDoNotLockOutAKnownBrowser(t *testing.T) {
 }
 
 func TestSuccessfulSignInsUseUpNoLimit(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	s.user("ada")
 	for range 11 {
@@ -80,6 +85,7 @@ func TestSuccessfulSignInsUseUpNoLimit(t *testing.T) {
 }
 
 func TestSignOutEndsOpenPages(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	otherWindow := ada.Get(livePath())
@@ -90,6 +96,7 @@ func TestSignOutEndsOpenPages(t *testing.T) {
 }
 
 func TestSessionExpires(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	ada := s.user("ada")
 	openPage := ada.Get("/")

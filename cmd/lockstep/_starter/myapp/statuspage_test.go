@@ -15,8 +15,9 @@ func withStatusPassword(browser *webtest.Visitor, password string) *webtest.Visi
 }
 
 func TestStatusPageNeedsItsPasswordAndNoSession(t *testing.T) {
+	t.Parallel()
 	password := strings.Repeat("s", minStatusPassword)
-	s := openSiteOn(t, emptyDatabase(t), func(c *config) { c.statusPassword = password })
+	s := openSiteOn(t, migratedDatabase(t), func(c *config) { c.statusPassword = password })
 	ada := s.admin("ada")
 	want(t, "no password", s.get(ada, "/ops/status/").StatusCode, http.StatusUnauthorized)
 	want(t, "wrong password", s.get(withStatusPassword(ada, "wrong"), "/ops/status/").StatusCode, http.StatusUnauthorized)
@@ -28,6 +29,7 @@ func TestStatusPageNeedsItsPasswordAndNoSession(t *testing.T) {
 }
 
 func TestStatusPageIsOffByDefault(t *testing.T) {
+	t.Parallel()
 	s := openSite(t)
 	want(t, "page", s.get(withStatusPassword(s.Visitor(), ""), "/ops/status/").Request.URL.Path, "/sign-in")
 }
