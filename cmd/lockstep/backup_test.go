@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/backuptest"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -42,11 +41,7 @@ SQL`
 
 func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 	t.Parallel()
-	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD" && go tool lockstep generate ` + sharedProducts)
-	s.run(indexProducts)
-	s.run("go build -o bin/myapp")
+	s := builtApplication.copy(t)
 
 	t.Run("SQLite", func(t *testing.T) {
 		shop := openProductShop(t, s, "sqlite", filepath.Join(t.TempDir(), "app.db"))
@@ -68,8 +63,8 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 // The application passes its tests with this Lockstep. Its backups restore with the steps in upgrading.md, and after an update without them.
 func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testing.T) {
 	t.Parallel()
-	s := applicationOfRelease(t, releasetest.Release05, "example.com/myapp", sharedProducts)
-	s.run("go build -o bin/myapp && go test")
+	s := release05.copy(t)
+	s.run("go test")
 	shop := openProductShop(t, s, "postgres", emptyPostgres(t))
 	const warning = "pg_restore fails at the function has_words(text,text,text[])"
 	if out := s.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {

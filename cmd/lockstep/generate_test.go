@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/manualtest"
@@ -38,35 +39,39 @@ var checkedResources = []string{
 
 // otherNames lets one application follow two guides that both have customers and invoices. The names keep their lengths and first letters,
 // which the guide's code depends on.
-var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint",
-	"example.com/myapp", "example.com/generated")
+var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
 
 // sameForAllFields matches the generated tests of resources that products and deals stand for.
 var sameForAllFields = regexp.MustCompile(`^TestOnly(Users|Members)CanUse\w+s$|^TestSelected\w+AreDeleted$|^TestEditsOfOne`)
 
-func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
-	t.Parallel()
-	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/generated "$PWD"`)
-	starterTests := s.testsIn("*_test.go")
-	s.followPage(strings.ReplaceAll(readFile(t, "../../docs/guide/teams.md"), "example.com/myapp", "example.com/generated"))
+// generatedApplication follows the guides to teams and to related records, and has fixed and random resources. Its tests include those
+// of _starter/generated and _starter/checks.
+var generatedApplication = &application{make: func(t *testing.T) *shell {
+	s := newApplication.copy(t)
+	s.followPage(readFile(t, "../../docs/guide/teams.md"))
 	must(t, manualtest.Files{"guide_test.go": readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")}.Write(s.dir))
 	s.run("rm customers_test.go invoices_test.go") // clients and deals have the same tests
-	earlierTests := s.testsIn("*_test.go")
 	s.followPage(otherNames.Replace(readFile(t, "../../docs/guide/related-records.md")))
 	s.run("rm composers_test.go services_test.go && make generate") // related_test.go covers these
 	seed := seedtest.Seed(t)
-	s.env["LOCKSTEP_TEST_SEED"], s.env["LOCKSTEP_TEST_FULL"] = fmt.Sprint(seed), os.Getenv("LOCKSTEP_TEST_FULL")
-	actors := []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}
-	for _, line := range slices.Concat(checkedResources, actors, randomResources(rand.New(rand.NewPCG(seed, 0)))) {
-		t.Log(line)
-		s.run("go tool lockstep generate " + line)
-	}
+	s.env["LOCKSTEP_TEST_SEED"] = fmt.Sprint(seed)
+	random := randomResources(rand.New(rand.NewPCG(seed, 0)))
+	t.Log(strings.Join(random, "\n"))
+	s.generate(slices.Concat(checkedResources, []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}, random)...)
 	s.adoptExistingTables()
-	// Each test creates all tables, so their time grows with the square of the resources. All have their tests from one template, so
-	// outside of "make full", only two resources run them on both databases. The other tests take turns, or are left out if no field matters to them.
-	onBoth := slices.Concat(earlierTests, s.testsIn("products_test.go deals_test.go"))
+	s.numberMigrations()
+	must(t, errors.Join(os.CopyFS(s.dir, os.DirFS("_starter/generated")), os.CopyFS(s.dir, os.DirFS("_starter/checks"))))
+	return s
+}}
+
+// The tests of the starter itself run in TestNewFromACheckoutPassesItsTests.
+func TestGeneratedCodePassesItsTests(t *testing.T) {
+	t.Parallel()
+	s := generatedApplication.copy(t)
+	starterTests := s.testsIn(`"$CHECKOUT"/cmd/lockstep/_starter/myapp/*_test.go "$CHECKOUT"/cmd/lockstep/_starter/checks/*_test.go`)
+	// All resources have their tests from one template, so only two of them run these on both databases, unless the test is a full one.
+	// The tests of the others take turns, or are left out if no field matters to them.
+	onBoth := s.testsIn(`products_test.go deals_test.go team*_test.go guide_test.go "$CHECKOUT"/cmd/lockstep/_starter/generated/*_test.go`)
 	skipped := [2][]string{append(slices.Clone(starterTests), ".*OnlyOnPostgreSQL"), append(slices.Clone(starterTests), ".*OnlyOnSQLite")}
 	for i, name := range s.testsIn("*_test.go") {
 		switch {
@@ -77,24 +82,47 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 			skipped[i%2] = append(skipped[i%2], name)
 		}
 	}
-	must(t, os.CopyFS(s.dir, os.DirFS("_starter/generated")))
-
-	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q notes.templ internal") // the generator writes neither
-	s.run("make generate && gofmt -w . && git diff --exit-code")
 	s.run("go test -c -o bin/tests")
-	s.runTestsExcept(skipped[0])
+	t.Run("SQLite", func(t *testing.T) {
+		t.Parallel()
+		s.in(t, s.dir).runTestsExcept(skipped[0])
+	})
 	t.Run("PostgreSQL", func(t *testing.T) {
-		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+		t.Parallel()
+		s := s.in(t, s.dir)
+		s.env["TEST_DATABASE_URL"] = emptyPostgres(t)
 		s.runTestsExcept(skipped[1])
 	})
-	t.Run("linter", func(t *testing.T) {
-		s.t, s.env["CHECKOUT"], s.env["GOFLAGS"] = t, s.checkout, os.Getenv("GOFLAGS")
-		delete(s.env, "GOPROXY") // the linter may have to be built
-		linter := cmp.Or(os.Getenv("GOLANGCI_LINT"), `$(go -C "$CHECKOUT/.ci/golangci" tool -n golangci-lint)`)
-		// The linter's cache has the paths of an earlier run, whose files are gone. A file that differs keeps it from finding that run.
-		s.run(`echo "package main // in $PWD" >folder.go`)
-		s.run(`go vet . && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" .`)
-	})
+}
+
+// ".ci/lint" runs this test, so it is what lints the starter.
+func TestGeneratedCodePassesTheLinter(t *testing.T) {
+	t.Parallel()
+	s := generatedApplication.copy(t)
+	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q notes.templ internal") // the generator writes neither
+	s.run("make generate && gofmt -w . && git diff --exit-code")
+
+	s.moveToFixedFolder()
+	linter := cmp.Or(os.Getenv("GOLANGCI_LINT"), `$(go -C "$CHECKOUT/.ci/golangci" tool -n golangci-lint)`)
+	s.run(`go vet ./... && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" ./...`)
+	if fixes := s.run("go fix -diff ./...; true"); fixes != "" {
+		t.Errorf("go fix would change this:\n%s", fixes)
+	}
+}
+
+// moveToFixedFolder moves the application to a folder that is the same in each run, and that other runs wait for until the test ends.
+// The linter's cache has the paths of an earlier run, and the linter reads their files to find the generated ones and the exceptions.
+func (s *shell) moveToFixedFolder() {
+	cache, err := os.UserCacheDir()
+	must(s.t, err)
+	folder := filepath.Join(cache, "lockstep", "linted")
+	must(s.t, os.MkdirAll(filepath.Dir(folder), 0o777))
+	lock, err := os.Create(folder + ".lock")
+	must(s.t, err)
+	s.t.Cleanup(func() { must(s.t, errors.Join(os.RemoveAll(folder), lock.Close())) })
+	must(s.t, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX))
+	must(s.t, errors.Join(os.RemoveAll(folder), os.CopyFS(folder, os.DirFS(s.dir))))
+	s.dir = folder
 }
 
 // adoptExistingTables gives screens to the tables of testdata/existing.sql. _starter/generated/existing_tables_test.go uses them.

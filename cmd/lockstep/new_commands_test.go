@@ -5,8 +5,6 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"context"
-	"errors"
 	"io"
 	"maps"
 	"net"
@@ -39,15 +37,15 @@ const (
 	password  = "correct horse battery"
 )
 
-// fastFlags leave out vet, which would analyze all dependencies again, and debug information. ".ci/lint" vets the starter. They include the
-// caller's flags, with which the build cache was filled.
-var fastFlags = os.Getenv("GOFLAGS") + " -vet=off -ldflags=-w"
+// goFlags add to the caller's flags, with which the build cache was filled. With -trimpath, that cache also serves modules in temporary
+// folders. An application's own packages compile twice as fast without optimizations. Vet is a part of TestGeneratedCodePassesTheLinter.
+var goFlags = os.Getenv("GOFLAGS") + " -trimpath '-gcflags=example...=-N -l -dwarf=false' -vet=off -ldflags=-w"
 
 var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
 func TestNewFromAGitRepository(t *testing.T) {
 	t.Parallel()
-	s := newShell(t)
+	s := newOfflineShell(t)
 	s.env["GONOPROXY"] = lockstepModule
 	s.env["GIT_CONFIG_KEY_0"] = "url.file://" + s.commitCheckout() + ".insteadOf"
 	s.env["GIT_CONFIG_COUNT"] = "1"
@@ -56,12 +54,10 @@ func TestNewFromAGitRepository(t *testing.T) {
 	s.use()
 }
 
-// The starter's own tests run together with those in _starter/checks. ".ci/lint" lints such an application.
+// The starter's own tests run together with those in _starter/checks.
 func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	t.Parallel()
-	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new shop "$PWD"`)
+	s := newApplication.copy(t)
 	if got := s.run("go list -deps -test ./... tool >/dev/null && go list -m -f {{.Dir}} " + lockstepModule); got != s.checkout+"\n" {
 		t.Errorf("the application uses the Lockstep in %s", got)
 	}
@@ -80,7 +76,7 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 }
 
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
-// The starter of 0.5 is in backup_test.go.
+// Those of later releases are in update_test.go.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
 	t.Run("0.3", func(t *testing.T) {
@@ -109,7 +105,6 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 // earlierStarter makes an application of a release's starter, and runs its tests.
 func earlierStarter(t *testing.T, folder string) *shell {
 	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
 	must(t, os.CopyFS(s.dir, os.DirFS(folder)))
 	files, err := applicationFiles("example.com/myapp", origin{checkout: s.checkout})
 	must(t, err)
@@ -138,57 +133,51 @@ func emptyPostgres(t *testing.T) string {
 	return parsed.String()
 }
 
-// shell runs commands in a folder, without the network.
+// shell runs commands in a folder. $CHECKOUT is the main folder of Lockstep.
 type shell struct {
-	t           *testing.T
-	dir         string
-	env         map[string]string
-	checkout    string
-	moduleCache string // the real one
+	t        *testing.T
+	dir      string
+	env      map[string]string
+	checkout string
 }
 
-// fillCaches downloads the modules of the starter, and what only "go mod tidy" reads, if the module cache lacks them. It also compiles them,
-// because parallel tests would each do that at the same time.
-var fillCaches = sync.OnceValue(func() error {
-	_ = exec.Command("go", "mod", "tidy", "-diff").Run() // "make verify" checks the result
-	folder, err := os.MkdirTemp("", "lockstep-starter-")
-	if err != nil {
-		return err
-	}
-	err = runNew(context.Background(), []string{"example.com/myapp", folder}, io.Discard, os.Stderr)
-	if err == nil {
-		compile := exec.Command("go", "-C", folder, "list", "-export", ".", "tool", lockstepModule+"/web/webtest", lockstepModule+"/runtime/runtimetest")
-		compile.Env, compile.Stderr = append(os.Environ(), "GOWORK=off"), os.Stderr
-		err = compile.Run()
-	}
-	return errors.Join(err, os.RemoveAll(folder))
-})
-
-// newShell returns a shell with a module cache of its own, so that the made-up versions of Lockstep do not reach the real one. All other
-// modules in it are links.
+// newShell returns a shell in an empty folder.
 func newShell(t *testing.T) *shell {
-	must(t, fillCaches())
 	checkout, err := filepath.Abs("../..")
 	must(t, err)
-	s := &shell{t: t, dir: t.TempDir(), checkout: checkout}
-	s.moduleCache = strings.TrimSpace(s.run("go env GOMODCACHE"))
-	cache := t.TempDir()
+	return &shell{t: t, dir: t.TempDir(), checkout: checkout, env: map[string]string{
+		"CHECKOUT": checkout, "GOFLAGS": goFlags, "GOTOOLCHAIN": "local", "GOWORK": "off", "MAKEFLAGS": "",
+		"DATABASE_URL": "", "TEST_DATABASE_URL": "", "SECRET_KEYS": "", "ORIGINS": "", "BASE_URL": "", "SMTP_URL": "",
+	}}
+}
+
+// in returns a shell with the same variables for another test and folder.
+func (s *shell) in(t *testing.T, dir string) *shell {
+	return &shell{t: t, dir: dir, env: maps.Clone(s.env), checkout: s.checkout}
+}
+
+// newOfflineShell returns a shell with a module cache of its own, so that the made-up versions of Lockstep do not reach the real one. All
+// other modules in it are links to those that the starter and the library have downloaded.
+func newOfflineShell(t *testing.T) *shell {
+	newApplication.copy(t)
+	s := newShell(t)
+	s.run(`go -C "$CHECKOUT" mod tidy -diff; true`) // downloads what only this command reads; "make verify" checks its result
+	real, cache := strings.TrimSpace(s.run("go env GOMODCACHE")), t.TempDir()
 	for _, folder := range []string{".", "github.com", "cache/download", "cache/download/github.com"} {
 		must(t, os.MkdirAll(filepath.Join(cache, folder), 0o777))
-		entries, err := os.ReadDir(filepath.Join(s.moduleCache, folder))
+		entries, err := os.ReadDir(filepath.Join(real, folder))
 		must(t, err)
 		for _, entry := range entries {
 			if name := entry.Name(); name != "cache" && name != "github.com" && name != "lockstep-go" {
-				must(t, os.Symlink(filepath.Join(s.moduleCache, folder, name), filepath.Join(cache, folder, name)))
+				must(t, os.Symlink(filepath.Join(real, folder, name), filepath.Join(cache, folder, name)))
 			}
 		}
 	}
-	s.env = map[string]string{
-		"GOMODCACHE": cache, "GOPROXY": "file://" + filepath.Join(cache, "cache/download"), "GOFLAGS": os.Getenv("GOFLAGS") + " -modcacherw",
-		"GOSUMDB": "off", "GONOPROXY": "none", "GOTOOLCHAIN": "local", "GOWORK": "off", "GIT_ALLOW_PROTOCOL": "file",
-		"GODEBUG":      "goindex=0", // an index of modules under temporary paths would never be used again
-		"DATABASE_URL": "", "TEST_DATABASE_URL": "", "SECRET_KEYS": "", "ORIGINS": "", "BASE_URL": "", "SMTP_URL": "", "MAKEFLAGS": "",
-	}
+	maps.Copy(s.env, map[string]string{
+		"GOMODCACHE": cache, "GOPROXY": "file://" + filepath.Join(cache, "cache/download"), "GOFLAGS": goFlags + " -modcacherw",
+		"GOSUMDB": "off", "GONOPROXY": "none", "GIT_ALLOW_PROTOCOL": "file",
+		"GODEBUG": "goindex=0", // an index of modules under temporary paths would never be used again
+	})
 	return s
 }
 
@@ -262,14 +251,11 @@ func (s *shell) findManual() string {
 // use starts the created application as the README says, and uses it.
 func (s *shell) use() {
 	t := s.t
-	// The build cache knows packages by their folders, and compiling all of them again takes minutes. So unless the test is a full one, a
-	// workspace makes the builds take the same files from the checkout and from the real module cache.
-	if full {
-		s.env["GOFLAGS"] += " -trimpath"
-	} else {
-		work := filepath.Join(s.dir, "../go.work")
-		must(t, os.WriteFile(work, []byte("go "+goVersion+"\nuse ./myapp\nreplace "+lockstepModule+` => "`+s.checkout+`"`), 0o666))
-		maps.Copy(s.env, map[string]string{"GOWORK": work, "GOMODCACHE": s.moduleCache, "GOPROXY": "off", "GOFLAGS": fastFlags, "GODEBUG": ""})
+	// "lockstep dev" builds without -trimpath, and would take minutes for the modules in the temporary cache. So unless the test is a full
+	// one, the application takes the same files from the checkout and from the real module cache.
+	if !full {
+		s.env = newShell(t).env
+		s.run("go mod edit -require=" + lockstepModule + "@v0.0.0 -replace=" + lockstepModule + `="$CHECKOUT"`)
 	}
 
 	s.run("touch migrations/003_link.sql") // as an editor does before the tutorial's SQL is typed

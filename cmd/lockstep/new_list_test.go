@@ -13,8 +13,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// generateParts adds the resource that useList needs.
-const generateParts = "go tool lockstep generate --shared parts name:string 'color:string?' stock:int status:enum:draft,active 'kit:references:parts?'"
+// partsResource is what useList needs.
+const partsResource = "--shared parts name:string 'color:string?' stock:int status:enum:draft,active 'kit:references:parts?'"
 
 // partList is ada's window on the parts 01 to 30, which have these numbers as their ids. Part 01 is the first row, and the kit of part 30.
 type partList struct {

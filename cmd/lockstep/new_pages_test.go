@@ -14,18 +14,15 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
+// assetsResource has the path of the style sheet.
+const assetsResource = "assets name:string price:money stock:int status:enum:draft,active,on_hold 'size:enum:small,large?' " +
+	"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'part_of:references:assets?' 'notes:text?'"
+
 // If LOCKSTEP_SCREENSHOT names a folder, this test puts pictures of all pages there.
 func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	t.Parallel()
 	b := openStarterBrowser(t)
-	s := newStarterShell(t)
-	s.run("go tool lockstep generate --actor auction")
-	// The path of this resource is also that of the style sheet.
-	s.run("go tool lockstep generate assets name:string price:money stock:int status:enum:draft,active,on_hold 'size:enum:small,large?' " +
-		"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'part_of:references:assets?' 'notes:text?'")
-	s.run(generateParts)
-	s.run("cp chat.go kept && go tool lockstep generate --team clients name:string && mv kept chat.go") // the chat stays the start page
-	s.run("make build")
+	s := builtApplication.copy(t)
 	server := s.serve()
 	b.site = server.Site
 
@@ -71,18 +68,10 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 
 func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
 	t.Parallel()
-	s := newStarterShell(t)
+	s := newApplication.copy(t)
 	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")
 	s.run("go tool lockstep generate rooms name:string && go test -skip DaysPass .")
 	s.run("go tool lockstep generate --team members name:string && go test -skip DaysPass .")
-}
-
-// newStarterShell returns a shell in a new application that uses the checkout.
-func newStarterShell(t *testing.T) *shell {
-	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD"`)
-	return s
 }
 
 // nodePackage returns the folder of an npm package. If it is missing, the test is skipped, or fails if LOCKSTEP_TEST_REQUIRE_NODE=1.

@@ -18,7 +18,7 @@ func TestStarterSwitchesToTailwindAsTheGuideSays(t *testing.T) {
 	t.Parallel()
 	packages := filepath.Dir(nodePackage(t, "tailwindcss"))
 	b := openStarterBrowser(t)
-	s := newStarterShell(t)
+	s := newApplication.copy(t)
 	guide := readFile(t, "../../docs/guide/tailwind.md")
 	for _, block := range manualtest.Blocks(guide) {
 		if strings.HasPrefix(block.Code, "npm install") { // the test has no network, and takes the checkout's packages

@@ -26,7 +26,7 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
-const generateItems = "go tool lockstep generate --shared items name:string 'stock:int?' 'weight:float?' 'price:money?' 'due:date?' " +
+const itemsResource = "--shared items name:string 'stock:int?' 'weight:float?' 'price:money?' 'due:date?' " +
 	"'seen:datetime?' 'mail:email?' 'site:url?' 'notes:text?' status:enum:draft,active"
 
 // switchToGerman has the steps of the guide to languages.
@@ -36,8 +36,7 @@ const switchToGerman = `sed -i.old 's/= "en-US"/= "de-DE"/; s/= "USD"/= "EUR"/' 
 func TestGeneratedFieldsTakeValuesAsPeopleTypeThem(t *testing.T) {
 	t.Parallel()
 	d := itemDialog{starterBrowser: openStarterBrowser(t)}
-	s := newStarterShell(t)
-	s.run(generateItems)
+	s := builtApplication.copy(t)
 	d.register(d.start(s).process)
 	d.signInWithoutBrowser()
 	d.enterAll()
@@ -45,8 +44,7 @@ func TestGeneratedFieldsTakeValuesAsPeopleTypeThem(t *testing.T) {
 	d.wantFormats("en-US 12,345 1,234.125 -$1,234.50 Mar 4, 2027 Mar 4, 2027, 9:05 PM", "1234.125 -1234.50",
 		"4. Mai,12345,1234.125,-1234.50,2027-03-04,2027-03-04 21:05:00,'=1+1,,'WAHR,")
 
-	s.env["CHECKOUT"] = s.checkout
-	s.run(switchToGerman)
+	s.run(switchToGerman + " && make build")
 	d.german = germanMessages(t)
 	d.start(s)
 	d.signInWithoutBrowser()
@@ -71,7 +69,6 @@ func (d *itemDialog) start(s *shell) server {
 		d.Goto("about:blank")
 		must(d.t, d.server.process.end(syscall.SIGTERM))
 	}
-	s.run("make build")
 	d.server = s.serve()
 	db, err := sql.Open("sqlite", s.sqliteAddress())
 	must(d.t, err)

@@ -39,7 +39,7 @@ func TestScreenshotOfGeneratedPages(t *testing.T) {
 		t.Skip("run make screenshot")
 	}
 	t.Parallel()
-	s := newStarterShell(t)
+	s := newApplication.copy(t)
 	s.run(strings.Join(generateCommand.FindAllString(readFile(t, "../../README.md"), 2), " && ") + " && make build")
 	server := s.serve()
 

@@ -29,9 +29,8 @@ import (
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	t.Parallel()
 	openID := readFile(t, "../../docs/recipes/openid-connect.md")
-	online := &shell{t: t, dir: t.TempDir(), env: map[string]string{"GOWORK": "off"}}
-	online.run("go mod init download && " + getCommand.FindString(openID)) // the other shell finds only what the module cache has
-	s := newShell(t)
+	newShell(t).run("go mod init download && " + getCommand.FindString(openID)) // the other shell finds only what the module cache has
+	s := newOfflineShell(t)
 	proxy := t.TempDir()
 	versions := filepath.Join(proxy, lockstepModule, "@v")
 	var archive bytes.Buffer
@@ -64,10 +63,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.followPage(openID)
 	s.run("cp " + quoteForShell(s.checkout) + "/internal/repotest/testdata/manual/recipes-openid-connect_test.go.txt oidc_test.go")
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
-	if full { // otherwise the workspace has the modules of the browser test
-		s.run("go mod tidy")
-	}
-	s.run("make build && go test -c -o bin/tests && bin/tests -test.run 'Product|Coupon|Auction|OIDC|InABrowser'")
+	s.run("go mod tidy && make build && go test -c -o bin/tests && bin/tests -test.run 'Product|Coupon|Auction|OIDC|InABrowser'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()

@@ -26,15 +26,30 @@ const (
 	updatedModule = "example.org/team/Tea_Shop/v2"
 )
 
-// This test covers each change of the starter. Without edits, an application must end as a new one, and need no hand. With random edits,
-// it must keep all of them, and pass its tests once a developer has done what the command says.
-func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
+// release is a starter that "lockstep update" can begin with.
+type release struct {
+	commit string
+	application
+}
+
+var (
+	releasedFeatures = []string{sharedProducts, "orders title:string total:money state:enum:open,paid 'due:date?' product:references", "--actor auction"}
+
+	release05 = newRelease(releasetest.Release05, releasedFeatures...)
+	release06 = newRelease(releasetest.Release06, append(slices.Clone(releasedFeatures), "--team clients name:string")...)
+)
+
+func TestUpdateBringsApplicationsOfReleasesToTodaysStarter(t *testing.T) {
 	t.Parallel()
-	s := applicationOfRelease(t, releasetest.Release05, updatedModule,
-		"--shared products name:string",
-		"orders title:string total:money state:enum:open,paid 'due:date?' product:references",
-		"--actor auction")
-	s.run("go build -o bin/myapp && git tag released")
+	t.Run("0.5", release05.update)
+	t.Run("0.6", release06.update)
+}
+
+// update covers each change of the starter. Without edits, an application must end as a new one, and need no hand. With random edits,
+// it must keep all of them, and pass its tests once a developer has done what the command says.
+func (r *release) update(t *testing.T) {
+	t.Parallel()
+	s := r.copy(t)
 	old := s.serve()
 	registerAndChat(old.Site, old.process).Close()
 	storeProduct(signIn(old.Site), "Sencha")
@@ -44,7 +59,7 @@ func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
 	s.run("go tool lockstep update")
 	fresh, err := applicationFiles(updatedModule, origin{checkout: s.checkout})
 	must(t, err)
-	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction)Feature\(\),\n`)
+	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction|client|team|membership)Feature\(\),\n`)
 	for name, want := range fresh {
 		if got := generatedFeatures.ReplaceAllString(readFile(t, s.dir, name), ""); got != string(want) && !strings.HasPrefix(name, "go.") {
 			t.Errorf("%s differs from that of a new application", name)
@@ -52,6 +67,7 @@ func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
 	}
 	s.run("go tool lockstep generate reviews text:text product:references && ls migrations/2?????????????_reviews.sql")
 	s.run("go tool lockstep generate --team customers name:string product:references")
+	s.wantTodaysTeams()
 	s.wantWorkingApplication()
 
 	seed, rounds := seedtest.Seed(t), uint64(1)
@@ -83,27 +99,46 @@ func TestUpdateRefusesAnotherStarterThanThatOfGoMod(t *testing.T) {
 	}
 }
 
-// applicationOfRelease returns a shell in a committed application that a release's own command has made, with the features of some
-// "generate" commands. Its go.mod then gets this Lockstep, as with "go get".
-func applicationOfRelease(t *testing.T, release, modulePath string, features ...string) *shell {
-	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	delete(s.env, "GOPROXY") // the release's starter requires other versions
-	command := quoteForShell(releasetest.Build(t, release, "./cmd/lockstep", nil))
-	s.run(command + " new " + modulePath + " .")
-	for _, line := range features {
-		s.run(command + " generate " + line)
+// newRelease describes a committed application that a release's own command has made, with the features of some "generate" commands.
+// Its go.mod then gets this Lockstep, as with "go get", and its program is in bin/myapp.
+func newRelease(commit string, features ...string) *release {
+	return &release{commit: commit, application: application{make: func(t *testing.T) *shell {
+		newApplication.copy(t) // compiles the dependencies
+		s := newShell(t)
+		s.env["RELEASE"], s.env["COMMAND"] = releasetest.Tree(t, commit), releasetest.Build(t, commit, "./cmd/lockstep", nil)
+		s.run(`folder=$PWD && cd "$RELEASE" && "$COMMAND" new ` + updatedModule + ` "$folder"`)
+		for _, line := range features {
+			s.run(`cp chat.go kept && "$COMMAND" generate ` + line + " && mv kept chat.go") // with teams too, the chat stays the start page
+		}
+		if !full { // with another C runtime, SQLite takes minutes to compile
+			s.run(`go mod edit "$(go -C "$CHECKOUT" list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
+		}
+		s.run("go mod edit -replace=" + lockstepModule + `="$CHECKOUT" && go mod tidy && go build -o bin/myapp`)
+		s.run("git init -q && " + commitAll + " && git tag released")
+		return s
+	}}}
+}
+
+// copy is application.copy, but skips the test if the history lacks the release.
+func (r *release) copy(t *testing.T) *shell {
+	releasetest.Tree(t, r.commit)
+	return r.application.copy(t)
+}
+
+// wantTodaysTeams checks that the files of teams are those that a new application would get.
+func (s *shell) wantTodaysTeams() {
+	today, err := starter.LoadSet(starterFiles())
+	must(s.t, err)
+	for name, want := range today.Teams.Render(updatedModule) {
+		if readFile(s.t, s.dir, name) != string(want) {
+			s.t.Errorf("%s differs from that of a new application", name)
+		}
 	}
-	if !full { // with another C runtime, SQLite takes minutes to compile
-		s.run(`go mod edit "$(go -C ` + quoteForShell(s.checkout) + ` list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
-	}
-	s.run("go mod edit " + quoteForShell("-replace="+lockstepModule+"="+s.checkout) + " && go mod tidy && git init -q && " + commitAll)
-	return s
 }
 
 // wantWorkingApplication checks the tests and the data of an updated application, and that the update has nothing left to do.
 func (s *shell) wantWorkingApplication() {
-	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' migrations")
+	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' 'clients*' migrations")
 	s.run(commitAll + " && go tool lockstep update && go mod tidy && git diff --exit-code HEAD")
 	s.run("go test -skip DaysPass ./... && go build -o bin/myapp")
 	program := s.serve()
@@ -121,6 +156,7 @@ type developer struct {
 	random  *rand.Rand
 	words   map[string]string // the file that has each
 	deleted []string
+	skipped []string // the deleted files that the starter has changed since
 }
 
 // comments has the formats of a comment, by the ending of a file.
@@ -133,6 +169,9 @@ func (d *developer) edit() {
 
 	example := []string{"chat", "note"}[d.random.IntN(2)]
 	d.deleted = slices.DeleteFunc(slices.Clone(files), func(name string) bool { return !strings.HasPrefix(name, example) })
+	today, err := starter.Load(starter.MainFiles(starterFiles()))
+	must(d.t, err)
+	d.skipped = slices.DeleteFunc(slices.Clone(d.deleted), func(name string) bool { return bytes.Equal(released.Files[name], today.Files[name]) })
 	d.run("rm " + example + "* && grep -v " + example + "Feature app.go >rest && mv rest app.go")
 	if d.random.IntN(2) == 0 {
 		d.run("mkdir styles && cp assets/app.css styles/starter.css && git rm -q --cached assets/app.css && echo /assets/app.css >>.gitignore")
@@ -197,8 +236,11 @@ func (d *developer) wantEdits(out string) {
 		}
 	}
 	for _, name := range d.deleted {
-		if _, err := os.Stat(filepath.Join(d.dir, name)); err == nil || !strings.Contains(out, "skipped   "+name) {
-			d.t.Errorf("%s has returned, or the output does not name it", name)
+		if _, err := os.Stat(filepath.Join(d.dir, name)); err == nil {
+			d.t.Errorf("%s has returned", name)
+		}
+		if slices.Contains(d.skipped, name) != strings.Contains(out, "skipped   "+name) {
+			d.t.Errorf("the output must name %s if the starter has changed it, and only then", name)
 		}
 	}
 }
