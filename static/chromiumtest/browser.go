@@ -128,8 +128,9 @@ func start(path string) (*Browser, error) {
 		chromedp.Flag("disable-quic", true),
 		chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("enable-bfcache", true), // the headless shell has no back/forward cache otherwise
-		// The first two are chromedp's default. The others render the address bar's popup in each window, which doubles its CPU time.
-		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
+		// The first two are chromedp's default. The next two render the address bar's popup in each window, which doubles its CPU time.
+		// The last one starts a process for each visitor that no page uses.
+		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess"),
 		chromedp.Flag("host-resolver-rules", "MAP "+Insecure+" 127.0.0.1"),
 		chromedp.WindowSize(1280, 900),
 	)
