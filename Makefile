@@ -1,6 +1,17 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test test-long race race-all crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint modern generate fuzz mutate docs site screenshot
+SUITES = servers client pages starter releases examples
+FULL_PARTS = full-test $(SUITES:%=full-%) full-race full-crash full-fuzz full-bench full-versions full-latest full-newest
+.PHONY: run test $(SUITES:%=test-%) suites compile race race-all crash newest latest old-gin full $(FULL_PARTS) client bench bench-peers \
+	verify timed-verify verify-sums verify-generated tidy lint modern generate fuzz mutate docs site screenshot
+
+# All targets compile with the same flags, so that they share the build cache. With -trimpath, that cache also serves other clones, and the
+# applications that tests create in temporary folders. Leaving out the debug information saves time.
+export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(shell go env GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
+# The compiler, the linters and the tests need less CPU time if they collect garbage less often. Benchmarks keep the defaults.
+CHECKS = compile verify lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%)
+$(CHECKS): export GOGC ?= 400
+$(CHECKS): export GOMEMLIMIT ?= 4GiB
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -13,37 +24,31 @@ WORKSPACES = $(call folders_with,go.work)
 # each FOLDERS,COMMAND runs a command in each folder, and fails at the end if one has failed.
 each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed in $$folder" >&2; status=1; }; done; exit $$status
 
-# Packages that are tested at the same time. With more, the database servers answer beyond the product's time limits.
-PARALLEL ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
-# The go command starts packages in the order of its arguments. With the longest first, none runs alone at the end.
-LONGEST = ./static/tests/... ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
-	./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/model ./livequery ./cmd/... ./web ./web/files/s3
-# "make verify" runs vet. Some tests wait on three databases at once.
-TESTFLAGS = -vet=off -parallel 3 -timeout 75m
-# go_test PART is "go test" for the quick or the long tests of each package.
-go_test = go test -p $(PARALLEL) $(TESTFLAGS) -exec "'$(CURDIR)/.ci/select' $(1) $(firstword $(shell cksum internal/repotest/testdata/long.txt))"
-test: ## the tests of every package, except the long ones; those that need a browser or a server which is not there are skipped with a message
-ifdef PACKAGES
-	$(call go_test,quick) $(PACKAGES)
-else
-	@$(call each,$(WORKSPACES),$(call go_test,quick) $$([ $$folder != . ] || echo $(LONGEST)) work)
-endif
+# internal/suite says which folders each suite has. PACKAGES=./web/... selects some of them, and TESTFLAGS='-run S1_ -v' goes to "go test".
+test: ## the library on SQLite and one journey through the shop; it needs only Go, and ends with what it has left out
+	@go run ./internal/suite run test $(PACKAGES) $(TESTFLAGS)
 
-test-long: ## the tests that "make test" leaves out, as internal/repotest/testdata/long.txt lists them: most runs of browsers, other processes and upgrades
-	$(call go_test,long) $(or $(PACKAGES),$$(awk '/^(long|quick) / && !seen[$$2]++ { print $$2 }' internal/repotest/testdata/long.txt))
+$(SUITES:%=test-%): test-%: ## the other suites, which fail if a server or a browser is missing
+	@go run ./internal/suite run $* $(PACKAGES) $(TESTFLAGS)
+
+suites: $(SUITES:%=test-%) ## all of them, one after another
+
+compile: ## fills the build cache
+	go list -export -deps work >/dev/null
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
 SLOW = '^hello$$|/(repotest|static|cmd|docs|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
-# These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make full" runs their tests under the race detector.
+# These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make race-all" runs their tests under the race detector.
 SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|neighbors|web|webtest)$$'
-raced = go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)
-race: ## the quick tests of the packages with concurrency under the race detector, with fewer random rounds
-	$(call go_test,quick) -race $(UNWATCHED) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL)))
+raced = go list $(or $(PACKAGES),work) | grep -vE $(SLOW)
+test_race = go test -race $(UNWATCHED) -vet=off -p 3 -parallel 3 -timeout 1h
+race: ## the tests of the packages with concurrency under the race detector, with fewer random rounds
+	$(test_race) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL))) $(TESTFLAGS)
 
 race-all: ## all tests of all packages that are fast enough under the race detector
-	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $$($(raced))
+	$(test_race) $$($(raced)) $(TESTFLAGS)
 
 CRASH ?= 2m
 CRASH_ON ?= sqlite postgres mysql
@@ -55,31 +60,38 @@ newest: ## the tests of the server databases on the newest MySQL and PostgreSQL,
 	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/upgrade
 
 latest: ## the tests with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
-	.ci/latest $(MAKE) test test-long
+	.ci/latest $(MAKE) --keep-going test suites
 
 old-gin: ## the recipes for existing applications with Gin 1.10, whose response writer differs from that of later versions
 	copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cd docs/code/existing && cp go.mod go.sum "$$copy" && \
-	export GOWORK=off GOFLAGS="-mod=mod -modfile=$$copy/go.mod" && \
-	go get github.com/gin-gonic/gin@v1.10.1 github.com/gin-contrib/gzip@v1.2.3 && go test $(TESTFLAGS) ./neighbors ./tasks
+	export GOWORK=off GOFLAGS="$$GOFLAGS -mod=mod -modfile=$$copy/go.mod" && \
+	go get github.com/gin-gonic/gin@v1.10.1 github.com/gin-contrib/gzip@v1.2.3 && go test -vet=off ./neighbors ./tasks
 
-full: CRASH = 1h
-full: FUZZTIME = 10m
-full: ## a night's work: every case at the size it states, CRASH on each database, each benchmark once, each fuzz target for FUZZTIME, the latest dependencies
-	LOCKSTEP_TEST_FULL=1 $(MAKE) test test-long PARALLEL=1 TESTFLAGS='-count=1 -timeout 0'
-	$(MAKE) race-all TESTFLAGS='-vet=off -parallel 3 -count=1 -timeout 0'
-	LOCKSTEP_TEST_FULL=1 .ci/compat
-	$(MAKE) modern
-	$(MAKE) crash CRASH=$(CRASH) CRASH_ON="$(CRASH_ON)"
+full: $(FULL_PARTS) ## a night's work before a release; each part takes less than an hour, and "make -k full" goes on after a failure
+
+full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases
+	LOCKSTEP_TEST_FULL=1 go run ./internal/suite run $* $(PACKAGES) -count=1 $(TESTFLAGS)
+
+full-race:
+	$(MAKE) race-all TESTFLAGS=-count=1
+
+full-crash:
+	$(MAKE) crash CRASH=15m
+
+full-fuzz:
+	$(MAKE) fuzz FUZZTIME=2m
+
+full-bench:
 	$(MAKE) bench BENCHTIME=1x
-	$(MAKE) fuzz FUZZTIME=$(FUZZTIME)
-	$(MAKE) latest
-	$(MAKE) old-gin
-	$(MAKE) newest
 
-browser: ## only what drives a real Chromium, Firefox or WebKit, which must be there
-	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_TEST_REQUIRE_FIREFOX=1 LOCKSTEP_TEST_REQUIRE_WEBKIT=1 go test -count=1 ./static/... ./web/... ./internal/systemtest/fleet ./examples/... ./docs/code/...
+full-versions: modern old-gin
+	LOCKSTEP_TEST_FULL=1 .ci/compat
 
-client: ## what the browser client is checked with, from npm, and then its types and its side of the protocol; make test does the same from then on
+full-latest: latest
+
+full-newest: newest
+
+client: ## what the browser client is checked with, from npm, and then its types and its side of the protocol
 	npm --prefix static ci
 	LOCKSTEP_TEST_REQUIRE_NODE=1 go test -count=1 -v -run '^TestClient$$' ./static
 
@@ -151,9 +163,13 @@ verify-generated: ## the generated files are up to date; it writes them again, s
 	after=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); \
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }
 
-verify: verify-sums verify-generated ## what a reviewer would ask first: formatting, vet, linters, tidy modules, generated files, compatibility with the last release
+verify: verify-sums verify-generated ## what a reviewer would ask first, the quickest first: formatting, modules, the manual, vet, linters, compatibility
 	@test -z "$$(gofmt -l . | tee /dev/stderr)"
+	@$(call each,$(MODULES),go mod tidy -diff)
+	go test -vet=off -short ./internal/repotest
 	@$(call each,$(WORKSPACES),go vet work)
 	.ci/lint
-	@$(call each,$(MODULES),go mod tidy -diff)
 	.ci/compat
+
+timed-verify: ## verify, with a report like that of a suite
+	@go run ./internal/suite time verify $(MAKE) verify

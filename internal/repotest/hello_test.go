@@ -37,6 +37,7 @@ func TestGuideShowsTheCounterAsItIs(t *testing.T) {
 
 // A click in one window changes the other one. After the program was killed and started again, both windows continue with the stored count.
 func TestCounterIsLiveInTwoWindows(t *testing.T) {
+	skipIfShort(t)
 	t.Chdir(mainFolder)
 	dir := t.TempDir()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -82,6 +83,13 @@ func TestCounterIsLiveInTwoWindows(t *testing.T) {
 	second.Submit("form", nil)
 	clicks(first, 2)
 	clicks(second, 2)
+}
+
+// skipIfShort leaves a test that builds and runs programs out of "make verify".
+func skipIfShort(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs in make test-examples")
+	}
 }
 
 func run(t *testing.T, dir string, command ...string) {

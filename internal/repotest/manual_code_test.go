@@ -197,6 +197,7 @@ func TestEachTestOfTheManualHasItsPage(t *testing.T) {
 
 // A page's program compiles after each section. At the end it passes the page's own tests, and those in testdata/manual.
 func TestProgramsOfTheManualWork(t *testing.T) {
+	skipIfShort(t)
 	t.Chdir(mainFolder)
 	pages := manualPages(t)
 	for name, page := range pages {

@@ -75,6 +75,7 @@ func (v visitor) press(selector, text string) {
 
 // `make screenshot` sets LOCKSTEP_SCREENSHOT to the folder of the pictures.
 func TestScreenshotsOfTheExamples(t *testing.T) {
+	skipIfShort(t)
 	t.Chdir(mainFolder)
 	browser, folder := chromiumtest.Open(t), cmp.Or(os.Getenv("LOCKSTEP_SCREENSHOT"), t.TempDir())
 	for _, scene := range scenes {
