@@ -40,7 +40,7 @@ var others = []suite{
 		"./internal/systemtest/upgrade", "./internal/systemtest/fleet",
 	}},
 	{name: "examples", content: "the examples, and the programs of the manual", waiting: 2, patterns: []string{
-		"./examples/shop", "./internal/repotest", "./examples/...", "./docs/...", "./benchmarks/...",
+		"./examples/shop", "./internal/repotest", "./examples/...", "./docs/...",
 	}},
 }
 
