@@ -68,6 +68,27 @@ func TestU2_UpgradedSchemaEqualsANewOne(t *testing.T) {
 	})
 }
 
+func TestManualHasTheNumberOfTables(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/guide/existing-applications.md")
+	check(t, err)
+	stated := regexp.MustCompile(`(\d+) tables named \S+ on PostgreSQL, .*? and (\d+) on SQLite and MySQL`).FindStringSubmatch(string(page))
+	if stated == nil {
+		t.Fatal("the guide to existing applications no longer says how many tables Lockstep adds")
+	}
+	counts := map[string]struct{ query, stated string }{
+		"postgres": {`SELECT tablename FROM pg_tables WHERE schemaname = 'public'`, stated[1]},
+		"sqlite":   {`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'`, stated[2]},
+		"mysql":    {`SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE()`, stated[2]},
+	}
+	onEachDatabase(t, func(t *testing.T, db *database) {
+		check(t, openStore(t.Context(), db))
+		count := counts[db.dialect]
+		if tables := db.rows(t, count.query); strconv.Itoa(len(tables)) != count.stated {
+			t.Errorf("the manual says %s tables, and there are %d: %s", count.stated, len(tables), tables)
+		}
+	})
+}
+
 func TestU2_StoreWithAPrefixIsUpgradedAndOthersStayAsTheyAre(t *testing.T) {
 	onEachDatabase(t, func(t *testing.T, db *database) {
 		dump, err := os.ReadFile(format1.dumpFile(db))
