@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"database/sql"
 	"errors"
 	"io/fs"
@@ -17,18 +18,26 @@ const sqliteUUID = `printf('%08x-0000-4000-8000-%012x', random() & 0xffffffff, r
 
 // withExistingTables creates the tables that the real database had before the first migration. It returns the address.
 func withExistingTables(t *testing.T, address string) string {
+	must(t, createExistingTables(t.Context(), address))
+	return address
+}
+
+func createExistingTables(ctx context.Context, address string) error {
 	content, err := os.ReadFile(existingTables)
 	if errors.Is(err, fs.ErrNotExist) {
-		return address
+		return nil
 	}
-	must(t, err)
+	if err != nil {
+		return err
+	}
 	driver, script := "sqlite", "BEGIN;\n"+strings.ReplaceAll(string(content), "gen_random_uuid()", sqliteUUID)+"\nCOMMIT;"
 	if isPostgres(address) {
 		driver, script = "pgx", postgresLine.ReplaceAllString(string(content), "$1")
 	}
 	db, err := sql.Open(driver, address)
-	must(t, err)
-	_, err = db.ExecContext(t.Context(), script)
-	must(t, errors.Join(err, db.Close()))
-	return address
+	if err != nil {
+		return err
+	}
+	_, err = db.ExecContext(ctx, script)
+	return errors.Join(err, db.Close())
 }

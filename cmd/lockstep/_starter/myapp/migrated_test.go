@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"errors"
 	"flag"
+	"fmt"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -24,8 +25,8 @@ func init() {
 	}
 }
 
-// original is the database that the tests copy. The first test that needs it migrates it.
-var original struct {
+// migratedOriginal is the database that the tests copy. The first test that needs it migrates it.
+var migratedOriginal struct {
 	once sync.Once
 
 	content []byte  // of the SQLite file
@@ -42,40 +43,42 @@ func migratedDatabase(t *testing.T) string {
 		return emptyDatabase(t)
 	case address == "":
 		return copyOfSQLite(t)
+	case !isPostgres(address):
+		t.Fatal("TEST_DATABASE_URL must be empty, or a URL that begins with postgres://")
 	}
 	return copyOfPostgres(t, address)
 }
 
 func copyOfSQLite(t *testing.T) string {
-	original.once.Do(func() {
+	migratedOriginal.once.Do(func() {
 		file := emptyDatabase(t)
 		must(t, prepareOriginal(t, file))
 		content, err := os.ReadFile(file)
 		must(t, err)
-		original.content = content
+		migratedOriginal.content = content
 	})
-	if original.content == nil {
+	if migratedOriginal.content == nil {
 		return emptyDatabase(t)
 	}
 	file := filepath.Join(t.TempDir(), "app.db")
-	must(t, os.WriteFile(file, original.content, 0o600))
+	must(t, os.WriteFile(file, migratedOriginal.content, 0o600))
 	return file
 }
 
 func copyOfPostgres(t *testing.T, address string) string {
-	original.once.Do(func() {
+	migratedOriginal.once.Do(func() {
 		if err := createOriginalOnPostgres(t, address); err != nil {
 			t.Log("each test migrates a schema of its own, because there is no database to copy:", err)
 		}
 	})
-	if original.name == "" {
+	if migratedOriginal.name == "" {
 		return emptyDatabase(t)
 	}
-	name := original.name + "_" + strings.ToLower(rand.Text()[:10])
-	_, err := original.server.Exec(`CREATE DATABASE ` + name + ` TEMPLATE ` + original.name)
+	name := migratedOriginal.name + "_" + strings.ToLower(rand.Text()[:10])
+	_, err := migratedOriginal.server.Exec(`CREATE DATABASE ` + name + ` TEMPLATE ` + migratedOriginal.name)
 	must(t, err)
 	t.Cleanup(func() {
-		_, err := original.server.Exec(`DROP DATABASE ` + name + ` WITH (FORCE)`)
+		_, err := migratedOriginal.server.Exec(`DROP DATABASE ` + name + ` WITH (FORCE)`)
 		must(t, err)
 	})
 	return addressOfDatabase(t, address, name)
@@ -92,17 +95,51 @@ func createOriginalOnPostgres(t *testing.T, address string) error {
 	if _, err := server.Exec(`SET application_name = ` + name); err != nil {
 		return err
 	}
-	if err := dropDatabasesOfEndedRuns(t.Context(), server); err != nil {
+	if err := errors.Join(dropDatabasesOfEndedRuns(t.Context(), server), checkIsLikeANewDatabase(server)); err != nil {
 		return err
 	}
 	if _, err := server.Exec(`CREATE DATABASE ` + name); err != nil {
 		return err
 	}
-	if err := prepareOriginal(t, withExistingTables(t, addressOfDatabase(t, address, name))); err != nil {
+	address = addressOfDatabase(t, address, name)
+	if err := checkLeadsTo(address, name); err != nil {
 		return err
 	}
-	original.name, original.server = name, server
+	if err := createExistingTables(t.Context(), address); err != nil {
+		return err
+	}
+	if err := prepareOriginal(t, address); err != nil {
+		return err
+	}
+	migratedOriginal.name, migratedOriginal.server = name, server
 	return nil
+}
+
+// checkIsLikeANewDatabase returns an error if tests could have other results in a new database than in this one.
+func checkIsLikeANewDatabase(db *sql.DB) error {
+	var differs bool
+	err := db.QueryRow(`
+		SELECT count(DISTINCT (encoding, datcollate, datctype, to_jsonb(d)->'daticulocale', to_jsonb(d)->'datlocale')) > 1
+			OR EXISTS (SELECT FROM pg_extension WHERE extname <> 'plpgsql')
+			OR EXISTS (SELECT FROM pg_settings WHERE source IN ('database', 'database user'))
+		FROM pg_database d WHERE datname IN (current_database(), 'template1')`).Scan(&differs)
+	if differs {
+		return errors.New("the database in TEST_DATABASE_URL has extensions, settings or a locale of its own")
+	}
+	return err
+}
+
+// checkLeadsTo returns an error unless an address reaches the database with this name. A pooler may lead each name to the same database.
+func checkLeadsTo(address, name string) error {
+	db, err := sql.Open("pgx", address)
+	if err != nil {
+		return err
+	}
+	var reached string
+	if err = db.QueryRow(`SELECT current_database()`).Scan(&reached); err == nil && reached != name {
+		err = fmt.Errorf("the address of the database %s leads to %s", name, reached)
+	}
+	return errors.Join(err, db.Close())
 }
 
 func dropDatabasesOfEndedRuns(ctx context.Context, server *sql.DB) error {
@@ -139,6 +176,6 @@ func addressOfDatabase(t *testing.T, address, name string) string {
 	for _, parameter := range []string{"dbname", "database", "search_path"} {
 		query.Del(parameter)
 	}
-	parsed.Path, parsed.RawQuery = name, query.Encode()
+	parsed.Path, parsed.RawQuery = "/"+name, query.Encode()
 	return parsed.String()
 }
