@@ -44,6 +44,9 @@ func (a *application) copy(t *testing.T) *shell {
 		t.Fatal("another test could not make the application")
 	}
 	s := a.made.in(t, t.TempDir())
+	if seed := s.env["LOCKSTEP_TEST_SEED"]; seed != "" {
+		t.Log("the application has LOCKSTEP_TEST_SEED=" + seed)
+	}
 	must(t, os.CopyFS(s.dir, os.DirFS(a.made.dir)))
 	return s
 }

@@ -95,8 +95,11 @@ func TestGeneratedCodePassesItsTests(t *testing.T) {
 	})
 }
 
-// ".ci/lint" runs this test, so it is what lints the starter.
+// This test is what lints the starter. A full run repeats it with other random resources.
 func TestGeneratedCodePassesTheLinter(t *testing.T) {
+	if !full && os.Getenv("LOCKSTEP_TEST_LINT") != "1" {
+		t.Skip("runs in make lint")
+	}
 	t.Parallel()
 	s := generatedApplication.copy(t)
 	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q notes.templ internal") // the generator writes neither

@@ -335,3 +335,12 @@ func TestReferenceFollowsHandWrittenMigrations(t *testing.T) {
 		t.Errorf("the files are %v, and visits.go is:\n%s", slices.Sorted(maps.Keys(files)), files["visits.go"])
 	}
 }
+
+// The applications of the tests have the starter's own module path, so they would compile with it.
+func TestTemplatesTakeTheModulePathFromTheApplication(t *testing.T) {
+	for _, each := range templates.Templates() {
+		if each.Tree != nil && strings.Contains(each.Root.String(), "example.com/myapp") {
+			t.Errorf("%s has the starter's module path in place of <%% .Module %%>", each.Name())
+		}
+	}
+}
