@@ -51,7 +51,9 @@ func TestNewFromAGitRepository(t *testing.T) {
 	s.env["GIT_CONFIG_COUNT"] = "1"
 	s.env["GIT_CONFIG_VALUE_0"] = "https://" + lockstepModule
 	s.create(`v0\.0\.0-\d{14}-[0-9a-f]{12}`)
-	s.use()
+	if full { // otherwise use would replace the download by the checkout, as in the tutorial's test
+		s.use()
+	}
 }
 
 // The starter's own tests run together with those in _starter/checks.
@@ -76,8 +78,11 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 }
 
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
-// Those of later releases are in update_test.go.
+// Those of later releases are in update_test.go, and an ordinary run takes only them.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
+	if !full {
+		t.Skip("runs in make full-starter")
+	}
 	t.Parallel()
 	t.Run("0.3", func(t *testing.T) {
 		t.Parallel()

@@ -29,6 +29,16 @@ func readFile(t *testing.T, path ...string) string {
 	return string(content)
 }
 
+// enterEmptyFolder changes to a new folder, from which nothing can be downloaded. With -trimpath, the command finds its checkout there
+// only through the workspace.
+func enterEmptyFolder(t *testing.T) {
+	workspace, err := filepath.Abs("../../go.work")
+	must(t, err)
+	t.Setenv("GOWORK", workspace)
+	t.Setenv("GOPROXY", "off")
+	t.Chdir(t.TempDir())
+}
+
 // wantRefusal runs "lockstep new" in the current folder, and checks that it fails with a text and leaves as many entries as there were.
 func wantRefusal(t *testing.T, text string, args ...string) {
 	t.Helper()
@@ -47,8 +57,7 @@ func wantRefusal(t *testing.T, text string, args ...string) {
 }
 
 func TestNewNamesWhatIsWrongWithAModulePath(t *testing.T) {
-	t.Chdir(t.TempDir())
-	t.Setenv("GOPROXY", "off")
+	enterEmptyFolder(t)
 	for modulePath, text := range map[string]string{
 		"":                          "empty string",
 		"example.com/my app":        "invalid char ' '",
@@ -71,8 +80,7 @@ func TestNewNamesWhatIsWrongWithAModulePath(t *testing.T) {
 }
 
 func TestNewRefusesAFolderThatIsNotEmpty(t *testing.T) {
-	t.Chdir(t.TempDir())
-	t.Setenv("GOPROXY", "off")
+	enterEmptyFolder(t)
 	must(t, os.Mkdir("app", 0o777))
 	must(t, os.WriteFile("app/main.go", []byte("mine"), 0o666))
 	wantRefusal(t, "the folder app is not empty", "example.com/app/v2")
@@ -84,8 +92,7 @@ func TestNewRefusesAFolderThatIsNotEmpty(t *testing.T) {
 }
 
 func TestNewLeavesNothingIfModulesCannotBeDownloaded(t *testing.T) {
-	t.Chdir(t.TempDir())
-	t.Setenv("GOPROXY", "off")
+	enterEmptyFolder(t)
 	t.Setenv("GOMODCACHE", t.TempDir())
 	must(t, os.Mkdir("empty", 0o777))
 	wantRefusal(t, "nothing was created", "example.com/app")

@@ -50,6 +50,9 @@ func TestUpdateBringsApplicationsOfReleasesToTodaysStarter(t *testing.T) {
 func (r *release) update(t *testing.T) {
 	t.Parallel()
 	s := r.copy(t)
+	if full {
+		s.run("go test -skip DaysPass")
+	}
 	old := s.serve()
 	registerAndChat(old.Site, old.process).Close()
 	storeProduct(signIn(old.Site), "Sencha")
@@ -68,7 +71,7 @@ func (r *release) update(t *testing.T) {
 	s.run("go tool lockstep generate reviews text:text product:references && ls migrations/2?????????????_reviews.sql")
 	s.run("go tool lockstep generate --team customers name:string product:references")
 	s.wantTodaysTeams()
-	s.wantWorkingApplication()
+	s.wantWorkingApplication("products_test.go auction_test.go reviews_test.go customers_test.go")
 
 	seed, rounds := seedtest.Seed(t), uint64(1)
 	if full {
@@ -86,7 +89,7 @@ func (r *release) update(t *testing.T) {
 			if err != nil {
 				d.finish(string(out))
 			}
-			s.wantWorkingApplication()
+			s.wantWorkingApplication("app_test.go")
 		})
 	}
 }
@@ -137,10 +140,16 @@ func (s *shell) wantTodaysTeams() {
 }
 
 // wantWorkingApplication checks the tests and the data of an updated application, and that the update has nothing left to do.
-func (s *shell) wantWorkingApplication() {
+// An ordinary run takes only the tests in some files, because those of the starter have run in a new application.
+func (s *shell) wantWorkingApplication(testFiles string) {
 	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' 'clients*' migrations")
 	s.run(commitAll + " && go tool lockstep update && go mod tidy && git diff --exit-code HEAD")
-	s.run("go test -skip DaysPass ./... && go build -o bin/myapp")
+	if full {
+		s.run("go test -skip DaysPass ./...")
+	} else {
+		s.runWithoutSkips("go test -v -run '^(" + strings.Join(s.testsIn(testFiles), "|") + ")$'")
+	}
+	s.run("go build -o bin/myapp")
 	program := s.serve()
 	ada := signIn(program.Site)
 	if rows := ada.Load("/products?q=sen").Find("tbody th"); len(rows) != 1 {
@@ -156,7 +165,6 @@ type developer struct {
 	random  *rand.Rand
 	words   map[string]string // the file that has each
 	deleted []string
-	skipped []string // the deleted files that the starter has changed since
 }
 
 // comments has the formats of a comment, by the ending of a file.
@@ -169,9 +177,6 @@ func (d *developer) edit() {
 
 	example := []string{"chat", "note"}[d.random.IntN(2)]
 	d.deleted = slices.DeleteFunc(slices.Clone(files), func(name string) bool { return !strings.HasPrefix(name, example) })
-	today, err := starter.Load(starter.MainFiles(starterFiles()))
-	must(d.t, err)
-	d.skipped = slices.DeleteFunc(slices.Clone(d.deleted), func(name string) bool { return bytes.Equal(released.Files[name], today.Files[name]) })
 	d.run("rm " + example + "* && grep -v " + example + "Feature app.go >rest && mv rest app.go")
 	if d.random.IntN(2) == 0 {
 		d.run("mkdir styles && cp assets/app.css styles/starter.css && git rm -q --cached assets/app.css && echo /assets/app.css >>.gitignore")
@@ -236,11 +241,8 @@ func (d *developer) wantEdits(out string) {
 		}
 	}
 	for _, name := range d.deleted {
-		if _, err := os.Stat(filepath.Join(d.dir, name)); err == nil {
-			d.t.Errorf("%s has returned", name)
-		}
-		if slices.Contains(d.skipped, name) != strings.Contains(out, "skipped   "+name) {
-			d.t.Errorf("the output must name %s if the starter has changed it, and only then", name)
+		if _, err := os.Stat(filepath.Join(d.dir, name)); err == nil || !strings.Contains(out, "skipped   "+name) {
+			d.t.Errorf("%s has returned, or the output does not name it", name)
 		}
 	}
 }

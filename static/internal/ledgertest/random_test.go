@@ -132,15 +132,23 @@ var hardPressSeeds = []uint64{910036, 910040, 910050, 910163, 920029, 920078, 94
 var keptPageSeeds = []uint64{940006, 940014}
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
-	for _, seed := range hardPressSeeds {
+	for _, seed := range someOf(hardPressSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, pressRounds, seed, false) })
 	}
-	for _, seed := range keptPageSeeds {
+	for _, seed := range someOf(keptPageSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[2].play(t, pressRounds, seed, false) })
 	}
-	for _, seed := range hardSeeds {
+	for _, seed := range someOf(hardSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, plainRounds, seed, false) })
 	}
+}
+
+// someOf returns an eighth of the seeds, or all of them if LOCKSTEP_TEST_FULL is 1.
+func someOf(seeds []uint64) []uint64 {
+	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+		return seeds
+	}
+	return seeds[:(len(seeds)+7)/8]
 }
 
 func (v variant) countRounds(t *testing.T, browser int) uint64 {

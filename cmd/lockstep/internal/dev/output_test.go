@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
@@ -24,6 +25,9 @@ func crash(line *int) {
 func TestPanicsAreFoundInEachLogFormat(t *testing.T) {
 	root, err := os.Getwd()
 	must(t, err)
+	// The command builds without -trimpath, but this test may have been built with it.
+	_, source, _, _ := runtime.Caller(0)
+	untrimmed := strings.NewReplacer(source, filepath.Join(root, "output_test.go"))
 	var line int
 	library := func(h slog.Handler) {
 		defer func() {
@@ -50,7 +54,10 @@ func TestPanicsAreFoundInEachLogFormat(t *testing.T) {
 	} {
 		out := &output{root: root, templates: newTemplates(root, t.TempDir()), board: newBoard(), addresses: strings.NewReplacer()}
 		out.templates.adoptLines()
-		write(&stream{output: out, terminal: io.Discard})
+		var printed strings.Builder
+		write(&printed)
+		_, err := io.WriteString(&stream{output: out, terminal: io.Discard}, untrimmed.Replace(printed.String()))
+		must(t, err)
 		s, _ := out.board.read()
 		if p := s.Panic; p == nil || p.File != "output_test.go" || p.Line != line || p.Message != `panic: a "quoted" value` {
 			t.Errorf("%s: got %+v, want line %d", name, p, line)
