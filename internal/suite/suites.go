@@ -119,7 +119,7 @@ func (s suite) choose(all []pkg, patterns []string) ([]pkg, error) {
 		if i := slices.IndexFunc(all, isMatch); i >= 0 {
 			return nil, fmt.Errorf("make %s has no package in %s: use make %s", s.target(), pattern, suiteOf(all[i].folder).target())
 		}
-		return nil, fmt.Errorf("%s matches no folder with tests: write it like ./web or ./runtime/store/...", pattern)
+		return nil, fmt.Errorf("%s matches no folder with tests: write it like ./runtime/store/... or ./web", pattern)
 	}
 	slices.SortStableFunc(chosen, func(a, b pkg) int { return cmp.Compare(s.rank(a.folder), s.rank(b.folder)) })
 	return chosen, nil

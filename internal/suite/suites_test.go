@@ -145,7 +145,7 @@ func TestPatternsChoosePackagesOrSayWhereTheyAre(t *testing.T) {
 		{"servers", "./web/...", "./web/files/s3"},
 		{"test", "./web ./static/...", "make test has no package in ./static/...: use make test-client"},
 		{"client", "./actors", "make test-client has no package in ./actors: use make test"},
-		{"test", "./we", "./we matches no folder with tests: write it like ./web or ./runtime/store/..."},
+		{"test", "./we", "./we matches no folder with tests: write it like ./runtime/store/... or ./web"},
 	} {
 		s, err := findSuite(c.suite)
 		must(t, err)
