@@ -108,7 +108,14 @@ type signProcess struct {
 	site   *webtest.Site
 }
 
+// newSignApp needs a bubble. It returns when both processes have registered, so that each knows the other.
 func newSignApp(t *testing.T) *signApp {
+	a := startSignApp(t)
+	synctest.Wait()
+	return a
+}
+
+func startSignApp(t *testing.T) *signApp {
 	db, err := sqlite.Open(t.Context(), ":memory:")
 	if err != nil {
 		t.Fatal(err)
@@ -302,7 +309,7 @@ func TestO12_StaleViewNamesTheTrueCause(t *testing.T) {
 
 // Only a real network takes data that the browser does not read.
 func TestO12_UpdateInTheNetworkIsNotReceived(t *testing.T) {
-	a := newSignApp(t)
+	a := startSignApp(t)
 	a.set(a.web, "first")
 	server := httptest.NewServer(a.web.router)
 	t.Cleanup(server.Close)
