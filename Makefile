@@ -24,12 +24,15 @@ WORKSPACES = $(call folders_with,go.work)
 # each FOLDERS,COMMAND runs a command in each folder, and fails at the end if one has failed.
 each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed in $$folder" >&2; status=1; }; done; exit $$status
 
+# test_flags has the words of TESTFLAGS in quotes, so that neither make nor the shell reads the $ or | of a pattern.
+test_flags = $(foreach flag,$(subst ",,$(subst ',,$(value TESTFLAGS))),'$(flag)')
+
 # internal/suite says which folders each suite has. PACKAGES=./web/... selects some of them, and TESTFLAGS='-run S1_ -v' goes to "go test".
 test: ## the library on SQLite and one journey through the shop; it needs only Go, and ends with what it has left out
-	@go run ./internal/suite run test $(PACKAGES) $(TESTFLAGS)
+	@go run ./internal/suite run test $(PACKAGES) $(test_flags)
 
 $(SUITES:%=test-%): test-%: ## the other suites, which fail if a server or a browser is missing
-	@go run ./internal/suite run $* $(PACKAGES) $(TESTFLAGS)
+	@go run ./internal/suite run $* $(PACKAGES) $(test_flags)
 
 suites: $(SUITES:%=test-%) ## all of them, one after another
 
@@ -45,10 +48,10 @@ SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wir
 raced = go list $(or $(PACKAGES),work) | grep -vE $(SLOW)
 test_race = go test -race $(UNWATCHED) -vet=off -p 3 -parallel 3 -timeout 1h
 race: ## the tests of the packages with concurrency under the race detector, with fewer random rounds
-	$(test_race) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL))) $(TESTFLAGS)
+	$(test_race) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL))) $(test_flags)
 
 race-all: ## all tests of all packages that are fast enough under the race detector
-	$(test_race) $$($(raced)) $(TESTFLAGS)
+	$(test_race) $$($(raced)) $(test_flags)
 
 CRASH ?= 2m
 CRASH_ON ?= sqlite postgres mysql
@@ -70,7 +73,7 @@ old-gin: ## the recipes for existing applications with Gin 1.10, whose response 
 full: $(FULL_PARTS) ## a night's work before a release; each part takes less than an hour, and "make -k full" goes on after a failure
 
 full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases
-	LOCKSTEP_TEST_FULL=1 go run ./internal/suite run $* $(PACKAGES) -count=1 $(TESTFLAGS)
+	LOCKSTEP_TEST_FULL=1 go run ./internal/suite run $* $(PACKAGES) -count=1 $(test_flags)
 
 full-race:
 	$(MAKE) race-all TESTFLAGS=-count=1

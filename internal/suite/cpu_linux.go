@@ -63,7 +63,7 @@ func resultOf(status syscall.WaitStatus) error {
 	case status.Signaled():
 		return fmt.Errorf("the tests have ended with the signal %q", status.Signal())
 	case status.ExitStatus() != 0:
-		return fmt.Errorf("the tests have ended with the status %d", status.ExitStatus())
+		return errTestsFailed
 	}
 	return nil
 }

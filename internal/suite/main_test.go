@@ -68,9 +68,10 @@ func TestRunsEndWithTheirResultAndTheirTimes(t *testing.T) {
 		{"a test that fails fails its suite", "FAIL=1", "run servers", false,
 			`--- FAIL: TestServer(?s:.*)\ntest-servers` + times + `  FAILED\n`},
 		{"make test hides the servers, and names the other suites", "FAIL=", "run test ./sqldb -v", true,
-			`required=0 server=\S+make-test-needs-only-go(?s:.*)\n  make test-servers +PostgreSQL`},
+			`required=0 server=\S+make-test-hides(?s:.*)left out:\n\n  make test-servers +PostgreSQL.*\n$`},
 		{"make test skips nothing that no other suite runs", "FAIL=", "run test ./unlisted -v", true,
-			`required=1 server=\S+make-test-needs-only-go`},
+			`required=1 server=\S+make-test-hides`},
+		{"all of make test names all that it has left out", "FAIL=", "run test", true, `\n  make test-client (?s:.*)\n  make verify `},
 		{"a command that fails", "FAIL=", "time verify go nonsense", false, `\nverify` + times + `  FAILED\n$`},
 		{"an unknown suite", "FAIL=", "run server", false, `^suite: "server" is none of the suites test, servers, `},
 	} {
@@ -80,7 +81,7 @@ func TestRunsEndWithTheirResultAndTheirTimes(t *testing.T) {
 	}
 	results := regexp.MustCompile(`(?m)^(\S+) .* (\S+)$`).ReplaceAllString(read(t, r.reportFile()), "$1 $2")
 	results = regexp.MustCompile(`(?m)^ .*\n`).ReplaceAllString(results, "")
-	if want := "test-servers passed\ntest-servers FAILED\ntest passed\ntest passed\nverify FAILED\n"; results != want {
+	if want := "test-servers passed\ntest-servers FAILED\ntest passed\ntest passed\ntest passed\nverify FAILED\n"; results != want {
 		t.Errorf("the file of reports has:\n%swant:\n%s", results, want)
 	}
 }

@@ -59,7 +59,7 @@ const (
 var needs = strings.Fields("POSTGRES MYSQL PGBOUNCER BACKUPS REDIS NATS S3 CHROMIUM FIREFOX WEBKIT NODE RELEASES")
 
 // nowhere is the path of the sockets and programs that the suite quick hides. Errors quote it.
-const nowhere = "/make-test-needs-only-go/so-add-this-package-to-another-suite"
+const nowhere = "/make-test-hides-servers-and-browsers/see-CONTRIBUTING.md"
 
 func findSuite(name string) (suite, error) {
 	var names []string
@@ -160,13 +160,19 @@ func (s suite) variablesFor(folder string) []string {
 		"LOCKSTEP_TEST_FIREFOX="+nowhere)
 }
 
-// describeLeftOut returns the text with which the suite quick ends.
-func describeLeftOut() string {
-	var text strings.Builder
-	text.WriteString("\nThis run has used only Go and SQLite. These targets test what it has left out:\n\n")
+// describeLeftOut returns the text with which the suite quick ends. After a run of some packages, it names only their other suites.
+func describeLeftOut(tested []pkg, isPart bool) string {
+	var targets strings.Builder
 	for _, s := range others {
-		fmt.Fprintf(&text, "  make %-14s %s\n", s.target(), s.content)
+		if !isPart || slices.ContainsFunc(tested, func(p pkg) bool { return s.has(p.folder) }) {
+			fmt.Fprintf(&targets, "  make %-14s %s\n", s.target(), s.content)
+		}
 	}
-	fmt.Fprintf(&text, "  make %-14s %s\n", "verify", "formatting, linters, generated files, the manual's links and the compatibility with releases")
-	return text.String()
+	if !isPart {
+		fmt.Fprintf(&targets, "  make %-14s %s\n", "verify", "formatting, linters, generated files, the manual's links and the compatibility with releases")
+	}
+	if targets.Len() == 0 {
+		return ""
+	}
+	return "\nThis run has used only Go and SQLite. These targets test what it has left out:\n\n" + targets.String()
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -91,6 +92,18 @@ func TestMakefileHasEachSuite(t *testing.T) {
 	}
 	if line := "\nSUITES = " + strings.Join(names, " ") + "\n"; !strings.Contains(read(t, "../../Makefile"), line) {
 		t.Errorf("the Makefile lacks this line, so CI would not run each suite:%s", line)
+	}
+}
+
+func TestMakePassesPatternsAsTheyWereTyped(t *testing.T) {
+	if _, err := exec.LookPath("make"); err != nil {
+		t.Skip(err)
+	}
+	for _, flags := range []string{`-run ^(A|B)$ -v`, `-run "^(A|B)$" -v`, `-run '^(A|B)$' -v`} {
+		cmd := exec.CommandContext(t.Context(), "make", "-C", "../..", "--dry-run", "test", "TESTFLAGS="+flags)
+		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), ` '-run' '^(A|B)$' '-v'`) {
+			t.Errorf("with %s, make ends with %v, and would run:\n%s", flags, err, out)
+		}
 	}
 }
 
