@@ -96,9 +96,6 @@ func TestMakefileHasEachSuite(t *testing.T) {
 }
 
 func TestMakePassesPatternsAsTheyWereTyped(t *testing.T) {
-	if _, err := exec.LookPath("make"); err != nil {
-		t.Skip(err)
-	}
 	for _, flags := range []string{`-run ^(A|B)$ -v`, `-run "^(A|B)$" -v`, `-run '^(A|B)$' -v`} {
 		cmd := exec.CommandContext(t.Context(), "make", "-C", "../..", "--dry-run", "test", "TESTFLAGS="+flags)
 		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), ` '-run' '^(A|B)$' '-v'`) {
