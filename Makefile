@@ -12,6 +12,8 @@ export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(shell go en
 CHECKS = compile verify lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%)
 $(CHECKS): export GOGC ?= 400
 $(CHECKS): export GOMEMLIMIT ?= 4GiB
+# Tests open thousands of connections to PostgreSQL. They leave out the handshake of TLS unless the server demands it, or the run is a full one.
+$(SUITES:%=test-%): export PGSSLMODE ?= allow
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
