@@ -42,6 +42,15 @@ func serve(t *testing.T) string {
 	return srv.URL
 }
 
+// On a busy machine, the next page can arrive before the answer of any script. This one never answers.
+func TestScriptMayLeaveThePage(t *testing.T) {
+	p, url := chromiumtest.Open(t).Visitor(t), serve(t)
+	p.Goto(url)
+	p.Goto(url + "/bad")
+	p.Eval(`window.pending = new Promise(() => history.back())`, nil)
+	p.WaitText("#out", "-")
+}
+
 func TestVisitorsHaveTheirOwnCookies(t *testing.T) {
 	b, url := chromiumtest.Open(t), serve(t)
 	alice, bob := b.Visitor(t), b.Visitor(t)

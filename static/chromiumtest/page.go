@@ -3,6 +3,7 @@ package chromiumtest
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto"
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/input"
@@ -100,12 +102,18 @@ func (p *Page) Goto(url string) {
 }
 
 // Eval evaluates JavaScript in the page, awaits it if it is a promise, and decodes its value as JSON into `into`,
-// which may be nil. An exception fails the test.
+// which may be nil. An exception fails the test. With nil, the script may leave the page, as history.back() does.
 func (p *Page) Eval(js string, into any) {
 	p.t.Helper()
-	if err := p.eval(js, into); err != nil {
+	if err := p.eval(js, into); err != nil && (into != nil || !hasLeftPage(err)) {
 		p.fatalf("evaluate %s: %v", js, err)
 	}
+}
+
+// hasLeftPage reports whether the next page has arrived before the answer to a command.
+func hasLeftPage(err error) bool {
+	refusal, ok := errors.AsType[*cdproto.Error](err)
+	return ok && refusal.Message == "Inspected target navigated or closed"
 }
 
 func (p *Page) eval(js string, into any) error {
