@@ -118,24 +118,31 @@ func find() (string, error) {
 	return "", fmt.Errorf("no Firefox: put firefox-esr or firefox in PATH, or set %s to its path", pathVar)
 }
 
-// preferences disable requests to other servers than those of the tests, and questions to the user.
+// preferences disable requests to other servers than those of the tests, questions to the user, and work that only slows down the start.
 const preferences = `
 user_pref("app.normandy.enabled", false);
 user_pref("app.update.auto", false);
 user_pref("app.update.disabledForTesting", true);
+user_pref("browser.aboutwelcome.enabled", false);
+user_pref("browser.ml.enable", false);
+user_pref("browser.newtab.preload", false);
 user_pref("browser.newtabpage.enabled", false);
+user_pref("browser.pagethumbnails.capturing_disabled", true);
+user_pref("browser.preonboarding.enabled", false);
 user_pref("browser.region.network.url", "");
 user_pref("browser.safebrowsing.downloads.remote.enabled", false);
 user_pref("browser.safebrowsing.malware.enabled", false);
 user_pref("browser.safebrowsing.phishing.enabled", false);
 user_pref("browser.search.update", false);
 user_pref("browser.shell.checkDefaultBrowser", false);
+user_pref("browser.startup.homepage_override.mstone", "ignore");
 user_pref("browser.startup.page", 0);
 user_pref("captivedetect.canonicalURL", "");
 user_pref("datareporting.healthreport.uploadEnabled", false);
 user_pref("datareporting.policy.dataSubmissionEnabled", false);
 user_pref("dom.ipc.processPrelaunch.enabled", false);
 user_pref("dom.push.connection.enabled", false);
+user_pref("extensions.enabledScopes", 0);
 user_pref("extensions.getAddons.cache.enabled", false);
 user_pref("extensions.systemAddon.update.enabled", false);
 user_pref("extensions.update.enabled", false);
@@ -147,8 +154,10 @@ user_pref("network.dns.disablePrefetch", true);
 user_pref("network.prefetch-next", false);
 user_pref("nimbus.rollouts.enabled", false);
 user_pref("services.settings.server", "data:,#");
+user_pref("telemetry.fog.test.localhost_port", -1);
 user_pref("toolkit.telemetry.enabled", false);
 user_pref("toolkit.telemetry.server", "");
+user_pref("toolkit.telemetry.unified", false);
 `
 
 // start starts the executable with a new profile, which close removes, and opens the session.
