@@ -55,6 +55,12 @@ func openEmptied(t testing.TB, options ...string) opened {
 const terminateLockers = `SELECT pg_terminate_backend(l.pid) FROM pg_catalog.pg_locks l JOIN pg_catalog.pg_class c ON c.oid = l.relation
 	WHERE c.relnamespace = $1::text::regnamespace AND l.pid <> pg_backend_pid()`
 
+// emptyingStatements lists a statement for each table of a schema. DELETE is the fastest for a few rows. TRUNCATE also removes the dead rows
+// and the size that the planner remembers, which would slow down the next tests.
+const emptyingStatements = `SELECT CASE WHEN relname LIKE '%ledger' THEN 'DROP TABLE '
+		WHEN reltuples >= 0 OR pg_relation_size(oid) > 80000 THEN 'TRUNCATE ' ELSE 'DELETE FROM ' END || oid::regclass
+	FROM pg_catalog.pg_class WHERE relnamespace = $1::text::regnamespace AND relkind = 'r' AND relname NOT LIKE '%schema_migrations'`
+
 // empty deletes all rows of a schema except its migration records, and drops the application's tables.
 func empty(dsn, schema string) error {
 	ctx := context.Background()
@@ -66,8 +72,7 @@ func empty(dsn, schema string) error {
 	if _, err := conn.Exec(ctx, terminateLockers, schema); err != nil {
 		return err
 	}
-	rows, err := conn.Query(ctx, `SELECT CASE WHEN tablename LIKE '%ledger' THEN 'DROP TABLE ' ELSE 'DELETE FROM ' END || schemaname || '.' || tablename
-		FROM pg_catalog.pg_tables WHERE schemaname = $1 AND tablename NOT LIKE '%schema_migrations'`, schema)
+	rows, err := conn.Query(ctx, emptyingStatements, schema)
 	if err != nil {
 		return err
 	}
