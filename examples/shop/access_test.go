@@ -25,6 +25,7 @@ func axe(t *testing.T) string {
 
 // The test visits all pages as a new visitor, as a customer and as an administrator, in light colors and in dark colors on a phone.
 func TestEveryPageIsAccessible(t *testing.T) {
+	t.Parallel()
 	source := axe(t)
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	ada, boss := shop.guest(t), shop.guest(t)

@@ -59,6 +59,7 @@ func (k *killable) status() runtime.Status {
 }
 
 func TestAdminCommandsWorkWithAndWithoutARunningShop(t *testing.T) {
+	t.Parallel()
 	k := startKillable(t)
 	ada := k.guest(t)
 	ada.get("/product/morning-mug").wants(200, "36 left")

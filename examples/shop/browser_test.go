@@ -60,6 +60,7 @@ func same(p interface{ WaitFor(js string) }) {
 }
 
 func TestPagesOfOneVisitorShowTheSameCart(t *testing.T) {
+	t.Parallel()
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	ada := shop.guest(t)
 	list, cart := ada.window(b), ada.window(b)
@@ -200,6 +201,7 @@ func TestUpdateKeepsWhatTheVisitorIsTyping(t *testing.T) {
 }
 
 func TestBackOfficeFollowsACheckout(t *testing.T) {
+	t.Parallel()
 	shop, b := openShop(t, config{payments: PaymentsTwice}), chromiumtest.Open(t)
 	ada, boss := shop.guest(t), shop.guest(t)
 	boss.signIn()
@@ -240,6 +242,7 @@ func TestBackOfficeFollowsACheckout(t *testing.T) {
 }
 
 func TestShopWorksInABrowserWithoutJavaScript(t *testing.T) {
+	t.Parallel()
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	p := shop.guest(t).window(b)
 	p.SetJavaScript(false)
@@ -263,6 +266,7 @@ func TestShopWorksInABrowserWithoutJavaScript(t *testing.T) {
 }
 
 func TestSignOutEndsTheOpenBackOffice(t *testing.T) {
+	t.Parallel()
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	boss := shop.guest(t)
 	boss.signIn()
@@ -285,6 +289,7 @@ func TestSignOutEndsTheOpenBackOffice(t *testing.T) {
 }
 
 func TestEveryPageFitsPhonesAndFingers(t *testing.T) {
+	t.Parallel()
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	boss := shop.guest(t)
 	boss.signIn()

@@ -25,6 +25,7 @@ func TestOnlyTheAdministratorHasTheDashboard(t *testing.T) {
 }
 
 func TestVisitorOfTheDemoKillsAWorker(t *testing.T) {
+	t.Parallel()
 	shop := startKillable(t, "-demo")
 	ada := shop.guest(t)
 	ada.until("/demo/", "3 processes")

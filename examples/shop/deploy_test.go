@@ -115,6 +115,7 @@ func (p oldPage) wantModulesToLink(release string) {
 // Each page may follow the deploy or reload itself once, so this test stays valid when the protocol, the client or the tokens
 // change. The pages differ in which modules the old client has to load from the new server.
 func TestU6_OpenPagesFollowADeployOrReloadOnce(t *testing.T) {
+	t.Parallel()
 	for _, release := range rollingReleases {
 		t.Run(release+"/tokens stay valid", func(t *testing.T) { deployWithOpenPages(t, release, false) })
 		t.Run(release+"/tokens are refused", func(t *testing.T) { deployWithOpenPages(t, release, true) })
@@ -204,6 +205,7 @@ func (s *releasedShop) rollBack(t *testing.T) {
 // The user first touches the form after the rollback, so the client must not need a file that the release lacks. Release
 // 88dba65 answers a refused submit with a whole page, and has no validation while the user types.
 func TestU6_WrongFieldIsNamedAfterARollback(t *testing.T) {
+	t.Parallel()
 	for _, release := range rollingReleases {
 		t.Run(release, func(t *testing.T) {
 			b := chromiumtest.Open(t)

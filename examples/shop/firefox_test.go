@@ -10,6 +10,7 @@ import (
 
 // One test covers the main functions in Firefox, because starting the browser takes most of the time.
 func TestShopInFirefox(t *testing.T) {
+	t.Parallel()
 	b := firefoxtest.Open(t)
 	shop := openShop(t, config{})
 	ada := shop.guest(t)

@@ -64,6 +64,7 @@ func (k *killable) open(p *chromiumtest.Page, path string) {
 }
 
 func TestPagesOfTwoProcessesFollowOneDatabase(t *testing.T) {
+	t.Parallel()
 	b := chromiumtest.Open(t)
 	one := startKillable(t)
 	two := startKillable(t, "-db", "sqlite:"+one.DB)
@@ -91,6 +92,7 @@ func TestPagesOfTwoProcessesFollowOneDatabase(t *testing.T) {
 }
 
 func TestCommittedCartSurvivesAKill(t *testing.T) {
+	t.Parallel()
 	b := chromiumtest.Open(t)
 	k := startKillable(t)
 	ada := k.guest(t)
@@ -113,6 +115,7 @@ func TestCommittedCartSurvivesAKill(t *testing.T) {
 }
 
 func TestClickDuringAKillCountsOnce(t *testing.T) {
+	t.Parallel()
 	b := chromiumtest.Open(t)
 	k := startKillable(t)
 	random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
@@ -143,6 +146,7 @@ func TestClickDuringAKillCountsOnce(t *testing.T) {
 }
 
 func TestKillDuringAChargeChargesOnce(t *testing.T) {
+	t.Parallel()
 	b := chromiumtest.Open(t)
 	k := startKillable(t, "-payments", "slow")
 	ada := k.guest(t)

@@ -27,6 +27,7 @@ func buffer(r *http.Response) error {
 }
 
 func TestPagesFollowChangesWithoutWebSockets(t *testing.T) {
+	t.Parallel()
 	for name, response := range map[string]func(*http.Response) error{"the proxy removes Upgrade": nil, "the proxy buffers responses": buffer} {
 		t.Run(name, func(t *testing.T) {
 			shop, b := openShop(t, config{}), chromiumtest.Open(t)
@@ -66,6 +67,7 @@ func TestPollingPageContinuesAfterARestart(t *testing.T) {
 
 // Over HTTP/1.1 all tabs of a site share six connections. Tabs that wait for news must not use all of them for long.
 func TestR10_SixPollingTabsDoNotBlockTheShop(t *testing.T) {
+	t.Parallel()
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	proxy := shop.withoutSockets(t, nil)
 	first := proxy.guest(t).window(b)

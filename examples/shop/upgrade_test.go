@@ -113,6 +113,7 @@ func (s *testShop) admin(t *testing.T, args ...string) string {
 }
 
 func TestU7_ShopContinuesOnTheDatabaseOfEachRelease(t *testing.T) {
+	t.Parallel()
 	for _, release := range append([]string{releasetest.Release01}, rollingReleases...) {
 		t.Run(release, func(t *testing.T) {
 			old := startRelease(t, release)
