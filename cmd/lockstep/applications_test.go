@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 )
@@ -74,8 +75,9 @@ var builtApplication = &application{make: func(t *testing.T) *shell {
 // generate runs the generator with each line as its arguments.
 func (s *shell) generate(lines ...string) {
 	s.t.Helper()
+	command := quoteForShell(strings.TrimSpace(s.run("go tool -n lockstep"))) // the go command needs a second for each call
 	for _, line := range lines {
-		s.run("go tool lockstep generate " + line)
+		s.run(command + " generate " + line)
 	}
 }
 
