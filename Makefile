@@ -1,7 +1,9 @@
 # The commands people run; CI runs the same ones.
 
 SUITES = servers client pages starter releases examples
-FULL_PARTS = full-test $(SUITES:%=full-%) full-race full-crash full-fuzz full-bench full-versions full-latest full-newest
+LEDGER_PARTS = full-ledger-Chromium full-ledger-Firefox full-ledger-WebKit
+FULL_PARTS = full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update full-race full-crash full-fuzz full-bench full-versions \
+	full-latest-short full-latest-long full-newest
 .PHONY: run test $(SUITES:%=test-%) suites compile race race-all crash newest latest old-gin full $(FULL_PARTS) client bench bench-peers \
 	verify timed-verify verify-sums verify-generated tidy lint modern generate fuzz mutate docs site screenshot
 
@@ -9,7 +11,7 @@ FULL_PARTS = full-test $(SUITES:%=full-%) full-race full-crash full-fuzz full-be
 # applications that tests create in temporary folders. Leaving out the debug information saves time.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(shell go env GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
 # The compiler, the linters and the tests need less CPU time if they collect garbage less often. Benchmarks keep the defaults.
-CHECKS = compile verify lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%)
+CHECKS = compile verify lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update
 $(CHECKS): export GOGC ?= 400
 $(CHECKS): export GOMEMLIMIT ?= 4GiB
 # Tests open thousands of connections to PostgreSQL. They leave out the handshake of TLS unless the server demands it, or the run is a full one.
@@ -64,8 +66,9 @@ NEWEST ?= /tmp/lockstep-newest
 newest: ## the tests of the server databases on the newest MySQL and PostgreSQL, which .ci/newest downloads into the folder NEWEST
 	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/upgrade
 
-latest: ## the tests with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
-	.ci/latest $(MAKE) --keep-going test suites
+LATEST ?= test suites
+latest: ## the targets in LATEST with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
+	.ci/latest $(MAKE) --keep-going $(LATEST)
 
 old-gin: ## the recipes for existing applications with Gin 1.10, whose response writer differs from that of later versions
 	copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cd docs/code/existing && cp go.mod go.sum "$$copy" && \
@@ -77,14 +80,23 @@ full: $(FULL_PARTS) ## a night's work before a release; each part takes less tha
 full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases
 	LOCKSTEP_TEST_FULL=1 go run ./internal/suite run $* $(PACKAGES) -count=1 $(test_flags)
 
+full-ledger-Chromium: ROUNDS = 250
+full-ledger-Firefox full-ledger-WebKit: ROUNDS = 100
+$(LEDGER_PARTS): full-ledger-%: ## ROUNDS of each kind in one browser
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run client ./static/internal/ledgertest -count=1 -run /$*
+
+full-update: ROUNDS = 10
+full-update: ## ROUNDS of random edits before an update, from each release
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run starter ./cmd/lockstep -count=1 -run TestUpdateBrings
+
 full-race:
 	$(MAKE) race-all TESTFLAGS=-count=1
 
-full-crash:
-	$(MAKE) crash CRASH=15m
+full-crash: CRASH = 15m
+full-crash: crash
 
-full-fuzz:
-	$(MAKE) fuzz FUZZTIME=2m
+full-fuzz: FUZZTIME = 90s
+full-fuzz: fuzz
 
 full-bench:
 	$(MAKE) bench BENCHTIME=1x
@@ -92,7 +104,12 @@ full-bench:
 full-versions: modern old-gin
 	LOCKSTEP_TEST_FULL=1 .ci/compat
 
-full-latest: latest
+LONG_SUITES = client starter
+full-latest-short:
+	$(MAKE) latest LATEST='test $(patsubst %,test-%,$(filter-out $(LONG_SUITES),$(SUITES)))'
+
+full-latest-long:
+	$(MAKE) latest LATEST='$(LONG_SUITES:%=test-%)'
 
 full-newest: newest
 

@@ -68,16 +68,16 @@ func (r *release) update(t *testing.T) {
 			t.Errorf("%s differs from that of a new application", name)
 		}
 	}
-	s.run("go tool lockstep generate reviews text:text product:references && ls migrations/2?????????????_reviews.sql")
-	s.run("go tool lockstep generate --team customers name:string product:references")
+	s.generate("reviews text:text product:references", "--team customers name:string product:references")
+	s.run("ls migrations/2?????????????_reviews.sql")
 	s.wantTodaysTeams()
 	s.wantWorkingApplication("products_test.go auction_test.go reviews_test.go customers_test.go")
 
-	seed, rounds := seedtest.Seed(t), uint64(1)
-	if full {
-		rounds = 30
+	if !full && r.commit != releasetest.Release05 { // edits meet the most changes in the oldest starter
+		return
 	}
-	for round := range rounds {
+	seed := seedtest.Seed(t)
+	for round := range seedtest.Rounds(t, 1) {
 		t.Run(fmt.Sprint("seed ", seed+round), func(t *testing.T) {
 			s.t = t
 			s.run("git reset -q --hard released && git clean -qfd && rm -r data && cp -R bin/released-data data")

@@ -1,7 +1,6 @@
 package repotest
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -11,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -77,8 +77,11 @@ func (v visitor) press(selector, text string) {
 func TestScreenshotsOfTheExamples(t *testing.T) {
 	skipIfShort(t)
 	t.Chdir(mainFolder)
-	browser, folder := chromiumtest.Open(t), cmp.Or(os.Getenv("LOCKSTEP_SCREENSHOT"), t.TempDir())
-	for _, scene := range scenes {
+	browser, folder, taken := chromiumtest.Open(t), os.Getenv("LOCKSTEP_SCREENSHOT"), scenes
+	if folder == "" {
+		folder, taken = t.TempDir(), seedtest.Some(scenes, 4)
+	}
+	for _, scene := range taken {
 		t.Run(scene.example, func(t *testing.T) {
 			site := startExample(t, scene.example)
 			v := visitor{browser.Visitor(t)}

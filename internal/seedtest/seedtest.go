@@ -1,4 +1,4 @@
-// Package seedtest chooses the seeds of random tests.
+// Package seedtest chooses the seeds and the sizes of random tests.
 //
 //	random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 //
@@ -9,6 +9,7 @@ package seedtest
 import (
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 )
@@ -25,9 +26,37 @@ func Seed(t testing.TB) uint64 {
 		if seed, err = strconv.ParseUint(text, 10, 64); err != nil || seed < 1 || seed > limit {
 			t.Fatalf("LOCKSTEP_TEST_SEED must be a number from 1 to %d, and is %q", limit, text)
 		}
-	} else if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+	} else if isFull() {
 		seed += rand.Uint64N(limit)
 	}
 	t.Logf("LOCKSTEP_TEST_SEED=%d", seed)
 	return seed
 }
+
+// Rounds returns the number of a test's rounds: LOCKSTEP_TEST_ROUNDS if that is set, and otherwise the usual one.
+func Rounds(t testing.TB, usual uint64) uint64 {
+	t.Helper()
+	text := os.Getenv("LOCKSTEP_TEST_ROUNDS")
+	if text == "" {
+		return usual
+	}
+	rounds, err := strconv.ParseUint(text, 10, 64)
+	if err != nil || rounds < 1 || rounds > limit {
+		t.Fatalf("LOCKSTEP_TEST_ROUNDS must be a number from 1 to %d, and is %q", limit, text)
+	}
+	return rounds
+}
+
+// Some returns the first case and each nth after it, or all cases if LOCKSTEP_TEST_FULL is 1. It is for cases that are slow and alike.
+func Some[T any](cases []T, n int) []T {
+	if isFull() {
+		return cases
+	}
+	var some []T
+	for chunk := range slices.Chunk(cases, n) {
+		some = append(some, chunk[0])
+	}
+	return some
+}
+
+func isFull() bool { return os.Getenv("LOCKSTEP_TEST_FULL") == "1" }

@@ -1,12 +1,15 @@
 package webtest_test
 
 import (
+	"maps"
 	"net/http/httptest"
 	"os"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -14,8 +17,9 @@ func TestMain(m *testing.M) { os.Exit(chromiumtest.Main(m)) }
 
 // C3: in a real browser, pages end like a new GET after the same schedules as in TestC3_KeptSchedules.
 func TestC3_KeptSchedulesInChromium(t *testing.T) {
-	browser := chromiumtest.Open(t)
-	for name, s := range keptSchedules(t) {
+	browser, schedules := chromiumtest.Open(t), keptSchedules(t)
+	for _, name := range seedtest.Some(slices.Sorted(maps.Keys(schedules)), 4) {
+		s := schedules[name]
 		t.Run(name, func(t *testing.T) {
 			app := newBoardApp(t, actors.InsecureAllowAll())
 			w := &windows{}

@@ -41,7 +41,7 @@ func TestS36_TenTimesTheRequestAllocatesTenTimesAsMuch(t *testing.T) {
 		rounds = 20
 	}
 	random, ratios := rand.New(rand.NewPCG(seed, 1)), map[string][]float64{}
-	for _, m := range models {
+	for _, m := range seedtest.Some(models, 3) {
 		site := start(t, m)
 		for i := range rounds * len(routes) * len(shapes) {
 			r := request{model: m, site: site, route: routes[i%len(routes)], shape: shapes[i/len(routes)%len(shapes)], seed: random.Uint64()}

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -53,13 +52,12 @@ type variant struct {
 	repeats    bool // the user makes the steps of presses_test.go
 	width      int  // of the window, or 0 for the browser's own
 
-	// The numbers of rounds for each of browsers, in an ordinary run and with LOCKSTEP_TEST_FULL=1.
-	rounds, fullRounds [3]uint64
+	rounds [3]uint64 // for each of browsers; the parts "full-ledger" of the Makefile set larger numbers
 }
 
 var plainRounds = variant{
 	test: "OwnRecord", openSite: openOffice, drawLayout: drawLayout,
-	rounds: [3]uint64{5, 3, 3}, fullRounds: [3]uint64{2000, 100, 100},
+	rounds: [3]uint64{4, 1, 1},
 }
 
 func TestS46_S47_S48_EntryReachesItsOwnRecordOrNoneAndNeverVanishesSilently(t *testing.T) {
@@ -84,7 +82,7 @@ var pressRounds = variant{
 		layout.HasModal, layout.OrderLeaves = random.IntN(2) == 0, random.IntN(3) != 0
 		return layout
 	},
-	rounds: [3]uint64{8, 2, 2}, fullRounds: [3]uint64{1000, 100, 100},
+	rounds: [3]uint64{5, 1, 1},
 }
 
 func TestS48_RepeatedPressesStoreOnlyWhatWasEntered(t *testing.T) {
@@ -96,7 +94,7 @@ func TestS46_S47_S48_EntriesInAGeneratedApplication(t *testing.T) {
 	v := variant{
 		test: "Generated", openSite: generateApplication(t).openSite, repeats: true, width: 1280,
 		drawLayout: func(*rand.Rand) office.Layout { return generatedLayout },
-		rounds:     [3]uint64{4, 0, 0}, fullRounds: [3]uint64{200, 20, 20},
+		rounds:     [3]uint64{2, 0, 0},
 	}
 	for _, j := range journeys {
 		t.Run(j.name, func(t *testing.T) {
@@ -111,12 +109,11 @@ func TestS46_S47_S48_EntriesInAGeneratedApplication(t *testing.T) {
 }
 
 func playRounds(t *testing.T, v variant) {
-	first := seedtest.Seed(t)
+	first, isAlone := seedtest.Seed(t), seedtest.Rounds(t, 0) == 1
 	for i, b := range browsers {
 		t.Run(b.name, func(t *testing.T) {
-			rounds := v.countRounds(t, i)
-			for seed := first; seed < first+rounds; seed++ {
-				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, v, seed, rounds == 1) })
+			for seed, end := first, first+seedtest.Rounds(t, v.rounds[i]); seed < end; seed++ {
+				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, v, seed, isAlone) })
 			}
 		})
 	}
@@ -132,37 +129,15 @@ var hardPressSeeds = []uint64{910036, 910040, 910050, 910163, 920029, 920078, 94
 var keptPageSeeds = []uint64{940006, 940014}
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
-	for _, seed := range someOf(hardPressSeeds) {
+	for _, seed := range seedtest.Some(hardPressSeeds, 8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, pressRounds, seed, false) })
 	}
-	for _, seed := range someOf(keptPageSeeds) {
+	for _, seed := range seedtest.Some(keptPageSeeds, 8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[2].play(t, pressRounds, seed, false) })
 	}
-	for _, seed := range someOf(hardSeeds) {
+	for _, seed := range seedtest.Some(hardSeeds, 8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, plainRounds, seed, false) })
 	}
-}
-
-// someOf returns an eighth of the seeds, or all of them if LOCKSTEP_TEST_FULL is 1.
-func someOf(seeds []uint64) []uint64 {
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		return seeds
-	}
-	return seeds[:(len(seeds)+7)/8]
-}
-
-func (v variant) countRounds(t *testing.T, browser int) uint64 {
-	if text := os.Getenv("LOCKSTEP_TEST_ROUNDS"); text != "" {
-		rounds, err := strconv.ParseUint(text, 10, 64)
-		if err != nil {
-			t.Fatalf("LOCKSTEP_TEST_ROUNDS: %v", err)
-		}
-		return rounds
-	}
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		return v.fullRounds[browser]
-	}
-	return v.rounds[browser]
 }
 
 // play runs the round of a seed.

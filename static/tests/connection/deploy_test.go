@@ -108,7 +108,7 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 
 // With another key, the server cannot read the token, so only the client can find out that the names have changed.
 func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
-	releases := []string{releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06}
+	releases := releasetest.Sample(releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06)
 	for name, key := range map[string]string{"same key": "a", "another key": "b"} {
 		t.Run(name, func(t *testing.T) {
 			old := startCounterBuild(t, "before", "a")

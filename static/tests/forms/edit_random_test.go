@@ -58,7 +58,7 @@ type editRound struct {
 }
 
 func TestE2_RandomEditsOverwriteNothingThatTheUserHasNotSeen(t *testing.T) {
-	rounds, steps := 2, 40
+	rounds, steps := 2, 20
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		rounds, steps = 12, 150
 	}

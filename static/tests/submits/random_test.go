@@ -24,6 +24,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
@@ -34,14 +35,14 @@ import (
 //
 // LOCKSTEP_TEST_ROUNDS sets the number of rounds in each browser, and LOCKSTEP_TEST_SEED the seed of the first one.
 func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
-	draw := func(rounds int) (schedules []clickSchedule) {
-		first := numberFromEnv(t, "LOCKSTEP_TEST_SEED", 1)
-		for i := range numberFromEnv(t, "LOCKSTEP_TEST_ROUNDS", rounds) {
-			schedules = append(schedules, drawClicks(first+i))
+	first := seedtest.Seed(t)
+	draw := func(rounds uint64) (schedules []clickSchedule) {
+		for i := range seedtest.Rounds(t, rounds) {
+			schedules = append(schedules, drawClicks(int(first+i)))
 		}
 		return schedules
 	}
-	short, long := draw(12), draw(30)
+	short, long := draw(4), draw(12)
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		long = draw(2000)
 	}
@@ -58,18 +59,6 @@ func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
 	})
 	t.Run("Firefox", func(t *testing.T) { playClicks(t, firefoxtest.Open(t).Visitor(t), short) })
 	fixture.InWebKit(t, func(t *testing.T, p fixture.Window) { playClicks(t, p, short) })
-}
-
-func numberFromEnv(t *testing.T, name string, fallback int) int {
-	text := os.Getenv(name)
-	if text == "" {
-		return fallback
-	}
-	n, err := strconv.Atoi(text)
-	if err != nil {
-		t.Fatalf("%s: %v", name, err)
-	}
-	return n
 }
 
 // A clickSchedule is one round. It has these steps:

@@ -22,8 +22,9 @@ func openMergeCases(t *testing.T, p fixture.Window, module string) {
 
 func TestK1_MergeWithoutAScriptIsAFreshLoadPlusTheUsersInput(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
-		checkRandomCases(t, p, "merge")
-		checkRandomCases(t, p, "mixed")
+		for _, mode := range seedtest.Some([]string{"mixed", "merge"}, 2) {
+			checkRandomCases(t, p, mode)
+		}
 	})
 }
 
