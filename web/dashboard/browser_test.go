@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -75,7 +74,7 @@ func TestO15_PagesAreAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	}
 	f := newDepot(t)
 	p, site := f.inChromium()
-	pages := seedtest.Some(f.pagesWithLayout(), 3)
+	pages := f.pagesWithLayout()
 	for _, page := range append(pages, crawled{address: "/ops/missing"}, crawled{address: "/ops/audit?q=wrong"}) {
 		p.Goto(site + page.address)
 		p.Eval(string(axe)+`;document.documentElement.toggleAttribute("data-ls-paused")`, nil)

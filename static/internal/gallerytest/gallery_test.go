@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/gallerytest/testdata/gallery"
 )
 
@@ -306,7 +305,7 @@ func TestE2_UserChoosesInWidgetsBetweenTheirEntryAndTheSavedValue(t *testing.T) 
 		all   = "color due grade memo nickname notes ordered remark size tags title"
 		shown = `[...document.querySelectorAll("[data-ls-conflict]")].map(one => one.dataset.lsConflict).sort().join(" ")`
 	)
-	for _, choice := range seedtest.Some([]string{"mine", "saved"}, 2) {
+	for _, choice := range []string{"mine", "saved"} {
 		t.Run(choice, func(t *testing.T) {
 			inEachBrowser(t, []gallery.Layout{gallery.Edits}, func(s scene) {
 				a := changedA

@@ -8,7 +8,6 @@ import (
 	"os"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
@@ -229,7 +228,7 @@ func TestE2_FormWithTheUsersRowsKeepsItsBases(t *testing.T) {
 		theirs := func(c *fixture.Contact) {
 			c.Name, c.Email, c.Phones = "Bo", "bo@mail", []fixture.ContactPhone{{Number: "0"}, {Number: "1"}, {Number: "2"}}
 		}
-		for _, path := range seedtest.Some([]string{"/live", "/plain"}, 2) {
+		for _, path := range []string{"/live", "/plain"} {
 			for _, choice := range []string{"mine", "saved"} {
 				s.Start(p, path)
 				fixture.Retype(p, "#f-name", "Mine")

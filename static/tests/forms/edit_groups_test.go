@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
@@ -16,7 +15,7 @@ func teamsAre(teams ...string) func(*fixture.Contact) {
 
 func TestE2_GroupIsOneField(t *testing.T) {
 	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
-		for _, path := range seedtest.Some([]string{"/live", "/plain", "/bare"}, 3) {
+		for _, path := range []string{"/live", "/plain", "/bare"} {
 			for _, theirs := range []string{"c", "new"} { // the form has no box for "new" yet
 				for choice, want := range map[string][]string{"mine": {"a", "b"}, "saved": {theirs}} {
 					s.Start(p, path)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
@@ -102,7 +101,7 @@ func withListChoice(t *testing.T, test func(t *testing.T, l listChoice)) {
 
 func TestE2_ChoiceOfAListHoldsWhicheverAnswerComesFirst(t *testing.T) {
 	withListChoice(t, func(t *testing.T, l listChoice) {
-		for _, c := range seedtest.Some([]struct {
+		for _, c := range []struct {
 			name          string
 			first, second func()
 			isReversed    bool
@@ -115,7 +114,7 @@ func TestE2_ChoiceOfAListHoldsWhicheverAnswerComesFirst(t *testing.T) {
 			{"submit, choice", l.save, l.useSaved, true, "[{5} {6} {7}]", 2},
 			{"choice, removal of a replaced row", l.useSaved, l.removePhone, false, "[{5} {6} {7}]", 2},
 			{"choice, other choice", l.useSaved, l.keepMine, false, "[{9} {2}]", 2},
-		}, 3) {
+		} {
 			t.Log(c.name)
 			l.begin("5", "6", "7")
 			c.first()
@@ -195,7 +194,7 @@ func TestE2_MessageOfAFailedChoiceOutlastsAnUpdate(t *testing.T) {
 
 func TestE2_LateRefusalKeepsWhatWasSavedBeforeBack(t *testing.T) {
 	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
-		for _, path := range seedtest.Some([]string{"/live", "/plain"}, 2) {
+		for _, path := range []string{"/live", "/plain"} {
 			theirs := func(c *fixture.Contact) { c.Name, c.Phones = "Bo", []fixture.ContactPhone{{Number: "3"}} }
 			s.Start(p, path)
 			fixture.Retype(p, "#f-email", "bad")

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
@@ -15,7 +14,7 @@ const notSent = "This was not sent, because the form was still waiting for an an
 
 func TestQueuedSubmitIsStoredOrReported(t *testing.T) {
 	htmx2, htmx4 := fixture.HtmxVersions[0], fixture.HtmxVersions[1]
-	for _, c := range seedtest.Some([]struct {
+	for _, c := range []struct {
 		neighbour  fixture.Neighbour
 		name, form string
 		later      []string // submitted while "one" has no answer
@@ -34,7 +33,7 @@ func TestQueuedSubmitIsStoredOrReported(t *testing.T) {
 		{htmx4, "the queue is full", "stays", []string{"two", "three"}, "draft", []string{"one", "two"}, []string{"three"}},
 		{htmx4, "the queue of a replaced form is full", "actor", []string{"two", "three"}, "", []string{"one", "two"}, []string{"three"}},
 		{htmx4, "the user types on", "stays", []string{"two"}, "draft", []string{"one", "two"}, nil},
-	}, 3) {
+	} {
 		t.Run(c.neighbour.Name+"/"+c.name, func(t *testing.T) {
 			s := fixture.NewBoostedSite(t, c.neighbour)
 			p := chromiumtest.Open(t).Visitor(t)
