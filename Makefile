@@ -14,7 +14,7 @@ export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(shell go en
 CHECKS = compile verify lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update
 $(CHECKS): export GOGC ?= 400
 $(CHECKS): export GOMEMLIMIT ?= 4GiB
-# Tests open thousands of connections to PostgreSQL. They leave out the handshake of TLS unless the server demands it, or the run is a full one.
+# Tests open thousands of connections to PostgreSQL. These targets leave out the handshake of TLS, unless the server demands it.
 $(SUITES:%=test-%): export PGSSLMODE ?= allow
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
@@ -83,11 +83,11 @@ full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size
 full-ledger-Chromium: ROUNDS = 250
 full-ledger-Firefox full-ledger-WebKit: ROUNDS = 100
 $(LEDGER_PARTS): full-ledger-%: ## ROUNDS of each kind in one browser
-	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run client ./static/internal/ledgertest -count=1 -run /$*
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run client ./static/internal/ledgertest -count=1 -run /$* $(test_flags)
 
 full-update: ROUNDS = 10
 full-update: ## ROUNDS of random edits before an update, from each release
-	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run starter ./cmd/lockstep -count=1 -run TestUpdateBrings
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run starter ./cmd/lockstep -count=1 -run TestUpdateBrings $(test_flags)
 
 full-race:
 	$(MAKE) race-all TESTFLAGS=-count=1

@@ -73,7 +73,8 @@ func (r *release) update(t *testing.T) {
 	s.wantTodaysTeams()
 	s.wantWorkingApplication("products_test.go auction_test.go reviews_test.go customers_test.go")
 
-	if !full && r.commit != releasetest.Release05 { // edits meet the most changes in the oldest starter
+	// Edits meet the most changes in the oldest starter. A given seed may repeat a failure of a full run with any release.
+	if r.commit != releasetest.Release05 && !full && os.Getenv("LOCKSTEP_TEST_SEED") == "" {
 		return
 	}
 	seed := seedtest.Seed(t)

@@ -146,7 +146,6 @@ func TestClickDuringAKillCountsOnce(t *testing.T) {
 }
 
 func TestKillDuringAChargeChargesOnce(t *testing.T) {
-	t.Parallel()
 	b := chromiumtest.Open(t)
 	k := startKillable(t, "-payments", "slow")
 	ada := k.guest(t)
