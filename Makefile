@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-SUITES = servers client pages starter releases examples
+SUITES = servers forms client pages starter releases examples
 LEDGER_PARTS = full-ledger-Chromium full-ledger-Firefox full-ledger-WebKit
 FULL_PARTS = full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update full-race full-crash full-fuzz full-bench full-versions \
 	full-latest-short full-latest-long full-newest
@@ -83,7 +83,7 @@ full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size
 full-ledger-Chromium: ROUNDS = 250
 full-ledger-Firefox full-ledger-WebKit: ROUNDS = 100
 $(LEDGER_PARTS): full-ledger-%: ## ROUNDS of each kind in one browser
-	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run client ./static/internal/ledgertest -count=1 -run /$* $(test_flags)
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run forms ./static/internal/ledgertest -count=1 -run /$* $(test_flags)
 
 full-update: ROUNDS = 10
 full-update: ## ROUNDS of random edits before an update, from each release
@@ -104,7 +104,7 @@ full-bench:
 full-versions: modern old-gin
 	LOCKSTEP_TEST_FULL=1 .ci/compat
 
-LONG_SUITES = client starter
+LONG_SUITES = forms client starter
 full-latest-short:
 	$(MAKE) latest LATEST='test $(patsubst %,test-%,$(filter-out $(LONG_SUITES),$(SUITES)))'
 

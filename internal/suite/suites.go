@@ -21,14 +21,17 @@ type suite struct {
 	waiting int
 }
 
-// others are the suites that need more than Go, or more than a few minutes.
+// others are the suites that need more than Go, or more than a few minutes. A folder belongs to the first one that matches it.
 var others = []suite{
 	{name: "servers", content: "PostgreSQL, MySQL, NATS, Redis and S3, and processes that crash", waiting: 2, patterns: []string{
 		"./runtime/store/postgres", "./runtime/store/mysql", "./internal/systemtest/field", "./internal/systemtest/crash", "./runtime",
 		"./livequery", "./sqldb", "./runtime/bus/redis", "./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model",
 	}},
-	{name: "client", content: "the browser client in Chromium, Firefox and WebKit", waiting: 1, patterns: []string{
-		"./static/internal/ledgertest", "./static/tests/...", "./static/...",
+	{name: "forms", content: "the client's forms and submits in Chromium, Firefox and WebKit", waiting: 1, patterns: []string{
+		"./static/tests/forms", "./static/tests/submits", "./static/internal/ledgertest", "./static/tests/fields",
+	}},
+	{name: "client", content: "the rest of the browser client", waiting: 1, patterns: []string{
+		"./static/tests/...", "./static/internal/gallerytest", "./static/...",
 	}},
 	{name: "pages", content: "pages and the dashboard in browsers, and their forms on the database servers", waiting: 2, patterns: []string{
 		"./web", "./web/dashboard", "./web/webtest", "./web/files", "./views",
@@ -99,7 +102,7 @@ func (s suite) rank(folder string) int {
 }
 
 func (s suite) has(folder string) bool {
-	return s.rank(folder) < len(s.patterns) || suiteOf(folder).name == s.name
+	return suiteOf(folder).name == s.name || s.name == quick.name && s.rank(folder) < len(s.patterns)
 }
 
 // choose returns the suite's packages in the order in which they start. With patterns, it returns only those that one of them matches.

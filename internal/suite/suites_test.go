@@ -153,7 +153,8 @@ func TestPatternsChoosePackagesOrSayWhereTheyAre(t *testing.T) {
 		{"test", "web/ actors", "./web ./actors"},
 		{"test", "./...", "./web ./web/files ./actors"},
 		{"servers", "./web/...", "./web/files/s3"},
-		{"test", "./web ./static/...", "make test has no package in ./static/...: use make test-client"},
+		{"test", "./web ./static/...", "make test has no package in ./static/...: use make test-forms"},
+		{"client", "./static/tests/forms", "make test-client has no package in ./static/tests/forms: use make test-forms"},
 		{"client", "./actors", "make test-client has no package in ./actors: use make test"},
 		{"test", "./we", "./we matches no folder with tests: write it like ./runtime/store/... or ./web"},
 	} {

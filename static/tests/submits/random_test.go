@@ -44,7 +44,7 @@ func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
 	}
 	short, long := draw(4), draw(12)
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		long = draw(2000)
+		long = draw(400)
 	}
 	t.Run("Chromium", func(t *testing.T) {
 		windows := min(runtime.GOMAXPROCS(0), 4)

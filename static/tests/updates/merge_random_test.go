@@ -33,7 +33,7 @@ func TestK2_NoChangeIsMissingStaleOrDoubledBesideARandomScript(t *testing.T) {
 	const batch = 50
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		openMergeCases(t, p, "merge_random.js")
-		first, count := int(seedtest.Seed(t)), randomCases()
+		first, count := int(seedtest.Seed(t)), randomCases(t)
 		done, failed, changes, kept := 0, 0, 0, 0
 		problems := map[string]string{}
 		for ; done < count && failed < batch; done += batch {

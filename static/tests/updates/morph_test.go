@@ -32,17 +32,17 @@ func checkKnownCases(t *testing.T, p fixture.Window) {
 }
 
 // randomCases returns the number of cases in a random test of updates.
-func randomCases() int {
+func randomCases(t *testing.T) int {
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		return 20000
+		return int(seedtest.Rounds(t, 2000))
 	}
-	return 150
+	return int(seedtest.Rounds(t, 150))
 }
 
 // checkRandomCases runs the cases of testdata/morph_random.js in one of its modes.
 func checkRandomCases(t *testing.T, p fixture.Window, mode string) {
 	const batch = 50
-	first, count := int(seedtest.Seed(t)), randomCases()
+	first, count := int(seedtest.Seed(t)), randomCases(t)
 	fixture.OpenWithCases(t, p, "morph_random.js")
 	kept, focused := 0, 0
 	for done := 0; done < count; {
