@@ -254,6 +254,7 @@ type walkArrival struct {
 	isInPlace      bool // it was a visit to the same path
 	hasLostEntries bool // a load has followed a visit away from a page with entries
 	hasAutofocus   bool
+	hasDraft       bool // a load has followed a redirect, and its page has entries
 }
 
 // meantToDiffer lists the differences after a step that has led to another page. Two more keep walks from taking certain steps: a form
@@ -268,6 +269,10 @@ func meantToDiffer(step walkStep, at walkArrival) []difference {
 			entries,
 			difference{"details", `more.open = false`},
 			difference{part: "step"})
+	}
+	if at.hasDraft {
+		// A load cannot tell a redirect from the end of a sign-in, so it returns what the user has left at that address.
+		all = append(all, difference{"focus", `document.activeElement.blur()`}, entries, difference{part: "step"})
 	}
 	if at.isInPlace && step.kind == sendsFilter {
 		// A filter does not scroll away from the user.
@@ -288,6 +293,11 @@ func meantToDiffer(step walkStep, at walkArrival) []difference {
 	return all
 }
 
+const (
+	anyEntry     = `[...document.querySelectorAll("#note,#title")].some(field => field.value)`
+	isRedirected = `performance.getEntriesByType("navigation")[0].redirectCount > 0`
+)
+
 func TestS29_RandomWalksAreTheSameWithVisitsAndWithLoads(t *testing.T) {
 	walks, length := uint64(2), 25
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
@@ -307,7 +317,7 @@ func walk(t *testing.T, random *rand.Rand, length int) {
 	var hasKeptEntries, hasLostEntries bool
 	for range length {
 		step := chooseStep(tabs, steps, random)
-		hasEntries := visiting.Bool(`[...document.querySelectorAll("#note,#title")].some(field => field.value)`)
+		hasEntries := visiting.Bool(anyEntry)
 		t.Logf("at %s: %s", loading.String(`location.href.slice(location.origin.length)`), step.name)
 		for _, tab := range tabs {
 			if step.kind != stays {
@@ -329,6 +339,7 @@ func walk(t *testing.T, random *rand.Rand, length int) {
 				isInPlace:      step.kind != submits && visiting.Bool(`window.isOldDocument && from === location.pathname`),
 				hasLostEntries: hasLostEntries,
 				hasAutofocus:   loading.Bool(`document.querySelector("[autofocus]")`),
+				hasDraft:       loading.Bool(isRedirected + " && " + anyEntry),
 			}
 			for _, d := range meantToDiffer(step, at) {
 				if d.align == "" {
