@@ -320,11 +320,7 @@ func TestUpgradeLeavesTheApplicationsForeignKeysOnTheirTable(t *testing.T) {
 
 // The store's own statements work with the application's settings.
 func TestUnusualSettings(t *testing.T) {
-	count := 0
 	storetest.Run(t, func(t *testing.T) store.Store {
-		if count++; count%4 != 1 && os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
-			t.Skip("not in the sample; LOCKSTEP_TEST_FULL=1 runs all")
-		}
 		path := filepath.Join(t.TempDir(), "store.db")
 		return file{host{}, openFile(t, path+"?"+unusual), path}
 	})
