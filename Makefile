@@ -77,8 +77,8 @@ old-gin: ## the recipes for existing applications with Gin 1.10, whose response 
 
 full: $(FULL_PARTS) ## a night's work before a release; each part takes less than an hour, and "make -k full" goes on after a failure
 
-full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases
-	LOCKSTEP_TEST_FULL=1 go run ./internal/suite run $* $(PACKAGES) -count=1 $(test_flags)
+full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases; ROUNDS for the slow random tests
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run $* $(PACKAGES) -count=1 $(test_flags)
 
 full-ledger-Chromium: ROUNDS = 250
 full-ledger-Firefox full-ledger-WebKit: ROUNDS = 100

@@ -78,7 +78,7 @@ func (r *release) update(t *testing.T) {
 		return
 	}
 	seed := seedtest.Seed(t)
-	for round := range seedtest.Rounds(t, 1) {
+	for round := range seedtest.Rounds(t, 1, 1) {
 		t.Run(fmt.Sprint("seed ", seed+round), func(t *testing.T) {
 			s.t = t
 			s.run("git reset -q --hard released && git clean -qfd && rm -r data && cp -R bin/released-data data")

@@ -33,11 +33,13 @@ func Seed(t testing.TB) uint64 {
 	return seed
 }
 
-// Rounds returns the number of a test's rounds: LOCKSTEP_TEST_ROUNDS if that is set, and otherwise the usual one.
-func Rounds(t testing.TB, usual uint64) uint64 {
+// Rounds returns the number of a test's rounds: LOCKSTEP_TEST_ROUNDS if that is set, full if LOCKSTEP_TEST_FULL is 1, and otherwise usual.
+func Rounds(t testing.TB, usual, full uint64) uint64 {
 	t.Helper()
 	text := os.Getenv("LOCKSTEP_TEST_ROUNDS")
-	if text == "" {
+	if text == "" && isFull() {
+		return full
+	} else if text == "" {
 		return usual
 	}
 	rounds, err := strconv.ParseUint(text, 10, 64)

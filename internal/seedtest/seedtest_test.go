@@ -17,11 +17,15 @@ func TestOnlyAFullRunHasAllCases(t *testing.T) {
 	}
 }
 
-func TestVariableReplacesTheUsualRounds(t *testing.T) {
-	for text, want := range map[string]uint64{"": 3, "250": 250} {
-		t.Setenv("LOCKSTEP_TEST_ROUNDS", text)
-		if got := seedtest.Rounds(t, 3); got != want {
-			t.Errorf("LOCKSTEP_TEST_ROUNDS=%s makes %d rounds, want %d", text, got, want)
+func TestVariableReplacesTheUsualAndTheFullRounds(t *testing.T) {
+	for _, c := range []struct {
+		full, rounds string
+		want         uint64
+	}{{"", "", 3}, {"1", "", 40}, {"", "250", 250}, {"1", "2", 2}} {
+		t.Setenv("LOCKSTEP_TEST_FULL", c.full)
+		t.Setenv("LOCKSTEP_TEST_ROUNDS", c.rounds)
+		if got := seedtest.Rounds(t, 3, 40); got != c.want {
+			t.Errorf("LOCKSTEP_TEST_FULL=%s and LOCKSTEP_TEST_ROUNDS=%s make %d rounds, want %d", c.full, c.rounds, got, c.want)
 		}
 	}
 }

@@ -14,9 +14,9 @@ import (
 // C1, C2, C3: whatever happens to commits, notifications, frames, connections and processes, each page ends like a new GET by the same
 // visitor. A failure prints the shortest schedule that fails. Keep it: put it into a file of testdata/schedules.
 //
-// Search longer with LOCKSTEP_TEST_SCHEDULES=100000.
+// Search longer with LOCKSTEP_TEST_ROUNDS=100000.
 func TestC3_RandomSchedulesEndLikeANewGET(t *testing.T) {
-	search(t, rounds(t, "LOCKSTEP_TEST_SCHEDULES", 300, 5000), drawSchedule, func(s schedule) error { return playToHeadless(t, s) })
+	search(t, 300, 5000, drawSchedule, func(s schedule) error { return playToHeadless(t, s) })
 }
 
 // C3: the schedules of testdata/schedules, each of which once found a fault or covers a rule.

@@ -9,7 +9,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -365,11 +364,8 @@ func TestC1_C4_RandomRightsToAValueInsideComponents(t *testing.T) {
 		1131484676512731791,  // a personal card failed in the answer to one of two scopes
 		9572333802206105173,  // a personal card that had failed gets a price, which changes while it is rendered
 	}
-	rounds, first := uint64(20), seedtest.Seed(t)
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		rounds = 20_000
-	}
-	for i := range rounds {
+	first := seedtest.Seed(t)
+	for i := range seedtest.Rounds(t, 20, 2000) {
 		seeds = append(seeds, first+i)
 	}
 	for _, seed := range seeds {

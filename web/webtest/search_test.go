@@ -3,20 +3,21 @@ package webtest_test
 import (
 	"errors"
 	"math/rand/v2"
-	"os"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 )
 
-// search plays n random schedules. It fails the test at the first one that fails, and prints a short form of it.
-func search(t *testing.T, n int, draw func(*rand.Rand) schedule, play func(schedule) error) {
+// search plays the usual or the full number of random schedules. It fails the test at the first one that fails, and prints a short form of it.
+func search(t *testing.T, usual, full uint64, draw func(*rand.Rand) schedule, play func(schedule) error) {
 	t.Helper()
+	if testing.Short() {
+		usual = 10
+	}
 	seed := seedtest.Seed(t)
-	for round := range uint64(n) {
+	for round := range seedtest.Rounds(t, usual, full) {
 		s := draw(rand.New(rand.NewPCG(seed, round)))
 		if err := play(s); err != nil {
 			s, err = shrink(s, err, play)
@@ -51,24 +52,6 @@ func TestShrinkKeepsOnlyTheStepsThatAFailureNeeds(t *testing.T) {
 	if s, err := shrink(long, play(long), play); s.String() != "cut 0\nkill\n" || err.Error() != s.String() {
 		t.Errorf("the steps are %q, and the error is %q", s, err)
 	}
-}
-
-// rounds returns how many schedules a search plays: the number in an environment variable, or else the usual or the full number.
-func rounds(t *testing.T, variable string, usual, full int) int {
-	t.Helper()
-	switch text := os.Getenv(variable); {
-	case text != "":
-		n, err := strconv.Atoi(text)
-		if err != nil || n < 1 {
-			t.Fatalf("%s must be a positive number, and is %q", variable, text)
-		}
-		return n
-	case os.Getenv("LOCKSTEP_TEST_FULL") == "1":
-		return full
-	case testing.Short():
-		return 10
-	}
-	return usual
 }
 
 func oneOf[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }

@@ -5,16 +5,16 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http/httptest"
-	"os"
 	"strconv"
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
 // S1, S6, S8: the client in a browser keeps the rules of TestS6_RandomSubmitsHappenOnceAndInOrder, after the kept schedules and after
-// seeded ones. LOCKSTEP_TEST_BROWSER_SUBMITS sets the number of those.
+// seeded ones. LOCKSTEP_TEST_ROUNDS sets the number of those.
 func TestS6_SubmitsInChromium(t *testing.T) {
 	browser := chromiumtest.Open(t)
 	discardLogs(t)
@@ -22,16 +22,8 @@ func TestS6_SubmitsInChromium(t *testing.T) {
 	for name, text := range keptSubmits {
 		all[name] = parseSchedule(text)
 	}
-	seeds, err := strconv.Atoi(os.Getenv("LOCKSTEP_TEST_BROWSER_SUBMITS"))
-	switch {
-	case err == nil:
-	case os.Getenv("LOCKSTEP_TEST_FULL") == "1":
-		seeds = 20
-	default:
-		seeds = 2
-	}
-	for seed := range seeds {
-		all[fmt.Sprint("seed ", seed)] = drawSubmits(rand.New(rand.NewPCG(uint64(seed), 0)))
+	for seed := range seedtest.Rounds(t, 2, 20) {
+		all[fmt.Sprint("seed ", seed)] = drawSubmits(rand.New(rand.NewPCG(seed, 0)))
 	}
 	for name, s := range all {
 		t.Run(name, func(t *testing.T) {

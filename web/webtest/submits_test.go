@@ -22,12 +22,12 @@ import (
 // one is not stored, and the form reports each other one. A double click is one submit, and the repeat of a submit that others have passed
 // is reported as such. A failure prints the shortest schedule that fails. Keep it in keptSubmits.
 //
-// Search longer with LOCKSTEP_TEST_SUBMITS=10000.
+// Search longer with LOCKSTEP_TEST_ROUNDS=10000.
 func TestS6_RandomSubmitsHappenOnceAndInOrder(t *testing.T) {
 	discardLogs(t)
 	defer debug.SetGCPercent(debug.SetGCPercent(800)) // rounds leave much garbage and keep little
 	counts := map[string]int{}
-	search(t, rounds(t, "LOCKSTEP_TEST_SUBMITS", 60, 10000), drawSubmits, func(s schedule) error { return submitFromHeadless(t, s, counts) })
+	search(t, 60, 10000, drawSubmits, func(s schedule) error { return submitFromHeadless(t, s, counts) })
 	t.Log(counts)
 }
 

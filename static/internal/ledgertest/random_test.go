@@ -109,10 +109,10 @@ func TestS46_S47_S48_EntriesInAGeneratedApplication(t *testing.T) {
 }
 
 func playRounds(t *testing.T, v variant) {
-	first, isAlone := seedtest.Seed(t), seedtest.Rounds(t, 0) == 1
+	first, isAlone := seedtest.Seed(t), seedtest.Rounds(t, 0, 0) == 1
 	for i, b := range browsers {
 		t.Run(b.name, func(t *testing.T) {
-			for seed, end := first, first+seedtest.Rounds(t, v.rounds[i]); seed < end; seed++ {
+			for seed, end := first, first+seedtest.Rounds(t, v.rounds[i], v.rounds[i]); seed < end; seed++ {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, v, seed, isAlone) })
 			}
 		})

@@ -58,9 +58,9 @@ type editRound struct {
 }
 
 func TestE2_RandomEditsOverwriteNothingThatTheUserHasNotSeen(t *testing.T) {
-	rounds, steps := 2, 20
+	rounds, steps := int(seedtest.Rounds(t, 2, 12)), 20
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		rounds, steps = 12, 150
+		steps = 150
 	}
 	seed, browser := seedtest.Seed(t), chromiumtest.Open(t)
 	var pages []*chromiumtest.Page

@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"runtime"
 	"slices"
 	"strconv"
@@ -36,16 +35,13 @@ import (
 // LOCKSTEP_TEST_ROUNDS sets the number of rounds in each browser, and LOCKSTEP_TEST_SEED the seed of the first one.
 func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
 	first := seedtest.Seed(t)
-	draw := func(rounds uint64) (schedules []clickSchedule) {
-		for i := range seedtest.Rounds(t, rounds) {
+	draw := func(usual, full uint64) (schedules []clickSchedule) {
+		for i := range seedtest.Rounds(t, usual, full) {
 			schedules = append(schedules, drawClicks(int(first+i)))
 		}
 		return schedules
 	}
-	short, long := draw(4), draw(12)
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		long = draw(400)
-	}
+	short, long := draw(4, 4), draw(12, 400)
 	t.Run("Chromium", func(t *testing.T) {
 		windows := min(runtime.GOMAXPROCS(0), 4)
 		for share := range slices.Chunk(long, max(100, (len(long)+windows-1)/windows)) {

@@ -2,7 +2,6 @@ package updates_test
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -32,12 +31,7 @@ func checkKnownCases(t *testing.T, p fixture.Window) {
 }
 
 // randomCases returns the number of cases in a random test of updates.
-func randomCases(t *testing.T) int {
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		return int(seedtest.Rounds(t, 2000))
-	}
-	return int(seedtest.Rounds(t, 150))
-}
+func randomCases(t *testing.T) int { return int(seedtest.Rounds(t, 150, 2000)) }
 
 // checkRandomCases runs the cases of testdata/morph_random.js in one of its modes.
 func checkRandomCases(t *testing.T, p fixture.Window, mode string) {

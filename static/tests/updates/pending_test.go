@@ -325,9 +325,9 @@ func TestS19_S21_S22_PendingChanges(t *testing.T) {
 // A seed decides the steps. The server's timing is real, so a failure may need several runs.
 func TestS22_PageEqualsAFreshGETAfterAnyOrder(t *testing.T) {
 	k := newKanbanWindow(t, chromiumtest.Open(t).Visitor(t))
-	first, runs, steps := seedtest.Seed(t)+2, uint64(2), 150 // the second run of an ordinary test uses long polling
+	first, runs, steps := seedtest.Seed(t)+2, seedtest.Rounds(t, 2, 12), 150 // the second run of an ordinary test uses long polling
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		runs, steps = 12, 250
+		steps = 250
 	}
 	for seed := first; seed < first+runs; seed++ {
 		k.show(fmt.Sprint(seed))

@@ -299,9 +299,9 @@ const (
 )
 
 func TestS29_RandomWalksAreTheSameWithVisitsAndWithLoads(t *testing.T) {
-	walks, length := uint64(2), 25
+	walks, length := seedtest.Rounds(t, 2, 20), 25
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		walks, length = 20, 45 // a tab has at most 50 history entries
+		length = 45 // a tab has at most 50 history entries
 	}
 	first := seedtest.Seed(t)
 	for seed := first; seed < first+walks; seed++ {
