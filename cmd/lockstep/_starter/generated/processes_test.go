@@ -25,7 +25,6 @@ func TestMain(m *testing.M) {
 	if os.Getenv("TEST_SERVER_URL") != "" {
 		log.Fatal(serveForTest(context.Background()))
 	}
-	hashSettings.Memory = 8 // each test registers users, and none of them is about passwords
 	m.Run()
 }
 
