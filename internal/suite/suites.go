@@ -47,9 +47,10 @@ var others = []suite{
 	}},
 }
 
-// quick has all packages that no other suite has. Its patterns name those that it shares with one.
+// quick has all packages that no other suite has. Its patterns name its slowest ones, and those that it shares with another suite.
 var quick = suite{name: "test", waiting: 1, patterns: []string{
-	"./runtime", "./web/dashboard", "./web/webtest", "./livequery", "./web", "./web/files", "./views", "./sqldb", shop,
+	"./runtime/store/sqlite", "./web/dashboard", "./runtime", "./web/webtest", "./livequery", "./realtime", "./web", "./web/files", "./views",
+	"./sqldb", shop,
 }}
 
 // Of the shop's tests, the suite quick runs only this journey.
