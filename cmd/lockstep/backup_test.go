@@ -64,7 +64,7 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testing.T) {
 	t.Parallel()
 	s := release05.copy(t)
-	s.run("go test")
+	s.run("go test -skip DaysPass") // that test runs with today's starter
 	shop := openProductShop(t, s, "postgres", emptyPostgres(t))
 	const warning = "pg_restore fails at the function has_words(text,text,text[])"
 	if out := s.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {

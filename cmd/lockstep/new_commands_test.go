@@ -43,7 +43,16 @@ var goFlags = os.Getenv("GOFLAGS") + " -trimpath '-gcflags=example...=-N -l -dwa
 
 var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
+// skipUnlessFull is for tests that build an application of their own, for which CI has no time.
+func skipUnlessFull(t *testing.T) {
+	t.Helper()
+	if !full {
+		t.Skip("runs in make full-starter")
+	}
+}
+
 func TestNewFromAGitRepository(t *testing.T) {
+	skipUnlessFull(t)
 	t.Parallel()
 	s := newOfflineShell(t)
 	s.env["GONOPROXY"] = lockstepModule
@@ -51,9 +60,7 @@ func TestNewFromAGitRepository(t *testing.T) {
 	s.env["GIT_CONFIG_COUNT"] = "1"
 	s.env["GIT_CONFIG_VALUE_0"] = "https://" + lockstepModule
 	s.create(`v0\.0\.0-\d{14}-[0-9a-f]{12}`)
-	if full { // otherwise use would replace the download by the checkout, as in the tutorial's test
-		s.use()
-	}
+	s.use()
 }
 
 // The starter's own tests run together with those in _starter/checks.
@@ -80,9 +87,7 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
 // Those of later releases are in update_test.go, and an ordinary run takes only them.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
-	if !full {
-		t.Skip("runs in make full-starter")
-	}
+	skipUnlessFull(t)
 	t.Parallel()
 	t.Run("0.3", func(t *testing.T) {
 		t.Parallel()

@@ -15,6 +15,7 @@ import (
 )
 
 func TestStarterSwitchesToTailwindAsTheGuideSays(t *testing.T) {
+	skipUnlessFull(t)
 	t.Parallel()
 	packages := filepath.Dir(nodePackage(t, "tailwindcss"))
 	b := openStarterBrowser(t)

@@ -82,7 +82,8 @@ func generateApplication(t *testing.T) *application {
 	runGo(t, ".", "run", command, "new", "example.com/myapp", folder)
 	runGo(t, folder, append([]string{"tool", "lockstep", "generate"}, strings.Fields(resource)...)...)
 	a := &application{program: filepath.Join(folder, "myapp.exe"), data: t.TempDir()}
-	runGo(t, folder, "build", "-ldflags=-w", "-o", a.program)
+	// The flags are those of the tests in cmd/lockstep, with which the application compiles twice as fast.
+	runGo(t, folder, "build", "-gcflags=example...=-N -l -dwarf=false", "-ldflags=-w", "-o", a.program)
 
 	p := a.start(t, a.data, "")
 	defer p.stop()
