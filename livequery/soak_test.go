@@ -19,6 +19,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
@@ -73,9 +74,7 @@ func (r *roundOfSoak) endFrom(first int) {
 
 // Every page has a new user, a new actor and new parameters of a live query. With -artifacts, the test keeps its heap profiles.
 func TestHeapStopsGrowingWhilePagesComeAndGo(t *testing.T) {
-	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
-		t.Skip("opens 10,000 pages: set LOCKSTEP_TEST_FULL=1")
-	}
+	seedtest.Slow(t)
 	const (
 		samples       = 10
 		roundsEach    = 20

@@ -25,6 +25,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/manualtest"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -43,16 +44,8 @@ var goFlags = os.Getenv("GOFLAGS") + " -trimpath '-gcflags=example...=-N -l -dwa
 
 var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
-// skipUnlessFull is for tests that build an application of their own, for which CI has no time.
-func skipUnlessFull(t *testing.T) {
-	t.Helper()
-	if !full {
-		t.Skip("runs in make full-starter")
-	}
-}
-
 func TestNewFromAGitRepository(t *testing.T) {
-	skipUnlessFull(t)
+	seedtest.Slow(t)
 	t.Parallel()
 	s := newOfflineShell(t)
 	s.env["GONOPROXY"] = lockstepModule
@@ -87,7 +80,7 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
 // Those of later releases are in update_test.go, and an ordinary run takes only them.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
-	skipUnlessFull(t)
+	seedtest.Slow(t)
 	t.Parallel()
 	t.Run("0.3", func(t *testing.T) {
 		t.Parallel()

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -67,7 +68,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 }
 
 func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
-	skipUnlessFull(t)
+	seedtest.Slow(t)
 	t.Parallel()
 	s := newApplication.copy(t)
 	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")

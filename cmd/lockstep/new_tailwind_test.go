@@ -11,11 +11,12 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 func TestStarterSwitchesToTailwindAsTheGuideSays(t *testing.T) {
-	skipUnlessFull(t)
+	seedtest.Slow(t)
 	t.Parallel()
 	packages := filepath.Dir(nodePackage(t, "tailwindcss"))
 	b := openStarterBrowser(t)

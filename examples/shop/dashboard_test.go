@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -42,6 +43,7 @@ func TestVisitorOfTheDemoKillsAWorker(t *testing.T) {
 
 // For the README (make screenshot), the shop is busy for some minutes first, so that the graphs show something.
 func TestScreenshotOfTheDashboard(t *testing.T) {
+	seedtest.Slow(t)
 	folder, busy := os.Getenv("LOCKSTEP_SCREENSHOT"), time.Duration(0)
 	if folder != "" {
 		busy = 6 * time.Minute

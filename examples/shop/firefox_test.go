@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
 )
 
 // One test covers the main functions in Firefox, because starting the browser takes most of the time.
 func TestShopInFirefox(t *testing.T) {
+	seedtest.Slow(t)
 	t.Parallel()
 	b := firefoxtest.Open(t)
 	shop := openShop(t, config{})

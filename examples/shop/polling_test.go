@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -67,6 +68,7 @@ func TestPollingPageContinuesAfterARestart(t *testing.T) {
 
 // Over HTTP/1.1 all tabs of a site share six connections. Tabs that wait for news must not use all of them for long.
 func TestR10_SixPollingTabsDoNotBlockTheShop(t *testing.T) {
+	seedtest.Slow(t)
 	t.Parallel()
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
 	proxy := shop.withoutSockets(t, nil)

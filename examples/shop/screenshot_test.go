@@ -16,11 +16,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
 // TestScreenshotOfTwoWindows records the animation for the README. `make screenshot` sets LOCKSTEP_SCREENSHOT to its folder.
 func TestScreenshotOfTwoWindows(t *testing.T) {
+	seedtest.Slow(t)
 	const ada, ben = 0, 1
 	folder := os.Getenv("LOCKSTEP_SCREENSHOT")
 	r := newRecorder(t, openShop(t, config{}), "/?category=Windowsill", cardOf("folding-stool"))

@@ -1,6 +1,7 @@
 package repotest
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -75,13 +76,10 @@ func (v visitor) press(selector, text string) {
 
 // `make screenshot` sets LOCKSTEP_SCREENSHOT to the folder of the pictures.
 func TestScreenshotsOfTheExamples(t *testing.T) {
-	skipIfShort(t)
+	seedtest.Slow(t)
 	t.Chdir(mainFolder)
-	browser, folder, taken := chromiumtest.Open(t), os.Getenv("LOCKSTEP_SCREENSHOT"), scenes
-	if folder == "" {
-		folder, taken = t.TempDir(), seedtest.Some(scenes, 4)
-	}
-	for _, scene := range taken {
+	browser, folder := chromiumtest.Open(t), cmp.Or(os.Getenv("LOCKSTEP_SCREENSHOT"), t.TempDir())
+	for _, scene := range scenes {
 		t.Run(scene.example, func(t *testing.T) {
 			site := startExample(t, scene.example)
 			v := visitor{browser.Visitor(t)}

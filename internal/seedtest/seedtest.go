@@ -1,4 +1,4 @@
-// Package seedtest chooses the seeds and the sizes of random tests.
+// Package seedtest chooses the seeds and the sizes of random tests, and the slow tests that an ordinary run leaves out.
 //
 //	random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 //
@@ -7,6 +7,7 @@
 package seedtest
 
 import (
+	"flag"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -59,6 +60,14 @@ func Some[T any](cases []T, n int) []T {
 		some = append(some, chunk[0])
 	}
 	return some
+}
+
+// Slow skips a test for which CI has no time. The test runs if LOCKSTEP_TEST_FULL is 1, or if the flag -run has selected it.
+func Slow(t testing.TB) {
+	t.Helper()
+	if !isFull() && flag.Lookup("test.run").Value.String() == "" {
+		t.Skip("slow: select it with -run, or set LOCKSTEP_TEST_FULL=1")
+	}
 }
 
 func isFull() bool { return os.Getenv("LOCKSTEP_TEST_FULL") == "1" }

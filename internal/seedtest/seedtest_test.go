@@ -1,6 +1,7 @@
 package seedtest_test
 
 import (
+	"flag"
 	"slices"
 	"testing"
 
@@ -26,6 +27,28 @@ func TestVariableReplacesTheUsualAndTheFullRounds(t *testing.T) {
 		t.Setenv("LOCKSTEP_TEST_ROUNDS", c.rounds)
 		if got := seedtest.Rounds(t, 3, 40); got != c.want {
 			t.Errorf("LOCKSTEP_TEST_FULL=%s and LOCKSTEP_TEST_ROUNDS=%s make %d rounds, want %d", c.full, c.rounds, got, c.want)
+		}
+	}
+}
+
+func TestSlowTestRunsOnlyInAFullRunOrByItsName(t *testing.T) {
+	pattern := flag.Lookup("test.run").Value
+	defer func(old string) { _ = pattern.Set(old) }(pattern.String())
+	for _, c := range []struct {
+		full, run string
+		want      bool
+	}{{"", "", false}, {"1", "", true}, {"", "Slow", true}} {
+		t.Setenv("LOCKSTEP_TEST_FULL", c.full)
+		if err := pattern.Set(c.run); err != nil {
+			t.Fatal(err)
+		}
+		hasRun := false
+		t.Run("slow", func(t *testing.T) {
+			seedtest.Slow(t)
+			hasRun = true
+		})
+		if hasRun != c.want {
+			t.Errorf("with LOCKSTEP_TEST_FULL=%s and -run=%s, the test has run: %t", c.full, c.run, hasRun)
 		}
 	}
 }

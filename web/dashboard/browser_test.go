@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -66,6 +67,7 @@ const findBarriers = `axe.run(document, { iframes: false, preload: false, result
 ])`
 
 func TestO15_PagesAreAccessibleInLightDarkAndOnAPhone(t *testing.T) {
+	seedtest.Slow(t)
 	axe, err := os.ReadFile("../../static/node_modules/axe-core/axe.min.js")
 	if err != nil && os.Getenv("LOCKSTEP_TEST_REQUIRE_NODE") == "1" {
 		t.Fatalf("%v: run make client", err)

@@ -1,10 +1,8 @@
 package webtest_test
 
 import (
-	"maps"
 	"net/http/httptest"
 	"os"
-	"slices"
 	"testing"
 	"time"
 
@@ -17,9 +15,9 @@ func TestMain(m *testing.M) { os.Exit(chromiumtest.Main(m)) }
 
 // C3: in a real browser, pages end like a new GET after the same schedules as in TestC3_KeptSchedules.
 func TestC3_KeptSchedulesInChromium(t *testing.T) {
-	browser, schedules := chromiumtest.Open(t), keptSchedules(t)
-	for _, name := range seedtest.Some(slices.Sorted(maps.Keys(schedules)), 4) {
-		s := schedules[name]
+	seedtest.Slow(t)
+	browser := chromiumtest.Open(t)
+	for name, s := range keptSchedules(t) {
 		t.Run(name, func(t *testing.T) {
 			app := newBoardApp(t, actors.InsecureAllowAll())
 			w := &windows{}

@@ -16,6 +16,7 @@ import (
 	modernc "modernc.org/sqlite"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
@@ -320,6 +321,7 @@ func TestUpgradeLeavesTheApplicationsForeignKeysOnTheirTable(t *testing.T) {
 
 // The store's own statements work with the application's settings.
 func TestUnusualSettings(t *testing.T) {
+	seedtest.Slow(t)
 	storetest.Run(t, func(t *testing.T) store.Store {
 		path := filepath.Join(t.TempDir(), "store.db")
 		return file{host{}, openFile(t, path+"?"+unusual), path}

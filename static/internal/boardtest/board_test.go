@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
 	"github.com/lockstep-go/lockstep/static/internal/webkittest"
@@ -55,9 +56,7 @@ const (
 // build compiles the example and returns the path of its program.
 func build(t *testing.T) string {
 	t.Helper()
-	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
-		t.Skip("runs with LOCKSTEP_TEST_FULL=1")
-	}
+	seedtest.Slow(t)
 	return processtest.Build(t, "../../..", "./examples/board")
 }
 

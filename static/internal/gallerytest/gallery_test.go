@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/gallerytest/testdata/gallery"
 )
 
@@ -130,6 +131,7 @@ func TestK3_EntriesInWidgetsStayAndConflictIfTheServerChangesTheirValues(t *test
 }
 
 func TestK2_WidgetsMoveWithTheirRowAndLeaveNothingWhenItGoes(t *testing.T) {
+	seedtest.Slow(t)
 	inEachBrowser(t, inListAndLoop, func(s scene) {
 		s.Click("#a .menu button")
 		a := s.enter(rowA)
@@ -301,6 +303,7 @@ func TestK3_UserWritesOnInWidgetsWhileTheirFormIsSaved(t *testing.T) {
 }
 
 func TestE2_UserChoosesInWidgetsBetweenTheirEntryAndTheSavedValue(t *testing.T) {
+	seedtest.Slow(t)
 	const (
 		all   = "color due grade memo nickname notes ordered remark size tags title"
 		shown = `[...document.querySelectorAll("[data-ls-conflict]")].map(one => one.dataset.lsConflict).sort().join(" ")`

@@ -91,6 +91,7 @@ func TestS48_RepeatedPressesStoreOnlyWhatWasEntered(t *testing.T) {
 
 // The office has fields and dialogs of its own, so only these rounds find a fault in those of the starter.
 func TestS46_S47_S48_EntriesInAGeneratedApplication(t *testing.T) {
+	seedtest.Slow(t)
 	v := variant{
 		test: "Generated", openSite: generateApplication(t).openSite, repeats: true, width: 1280,
 		drawLayout: func(*rand.Rand) office.Layout { return generatedLayout },
@@ -129,13 +130,14 @@ var hardPressSeeds = []uint64{910036, 910040, 910050, 910163, 920029, 920078, 94
 var keptPageSeeds = []uint64{940006, 940014}
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
-	for _, seed := range seedtest.Some(hardPressSeeds, 8) {
+	seedtest.Slow(t)
+	for _, seed := range hardPressSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, pressRounds, seed, false) })
 	}
-	for _, seed := range seedtest.Some(keptPageSeeds, 8) {
+	for _, seed := range keptPageSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[2].play(t, pressRounds, seed, false) })
 	}
-	for _, seed := range seedtest.Some(hardSeeds, 8) {
+	for _, seed := range hardSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, plainRounds, seed, false) })
 	}
 }

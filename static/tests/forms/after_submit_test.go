@@ -11,11 +11,13 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
+	seedtest.Slow(t)
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		var s *fixture.Site
 		s = fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), "<h1>Order</h1>", func(context.Context) templ.Component {

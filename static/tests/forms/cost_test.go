@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
@@ -126,6 +127,7 @@ func openLongForm(t *testing.T, rows int) fixture.Window {
 }
 
 func TestWorkForAFormIsLinearInItsRows(t *testing.T) {
+	seedtest.Slow(t)
 	const few, factor = 40, 8
 	work := map[string][]int{}
 	for _, rows := range []int{few, few * factor} {

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
@@ -14,6 +15,7 @@ func teamsAre(teams ...string) func(*fixture.Contact) {
 }
 
 func TestE2_GroupIsOneField(t *testing.T) {
+	seedtest.Slow(t)
 	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/plain", "/bare"} {
 			for _, theirs := range []string{"c", "new"} { // the form has no box for "new" yet

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
@@ -193,6 +194,7 @@ func TestE2_MessageOfAFailedChoiceOutlastsAnUpdate(t *testing.T) {
 }
 
 func TestE2_LateRefusalKeepsWhatWasSavedBeforeBack(t *testing.T) {
+	seedtest.Slow(t)
 	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/plain"} {
 			theirs := func(c *fixture.Contact) { c.Name, c.Phones = "Bo", []fixture.ContactPhone{{Number: "3"}} }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
@@ -30,6 +31,7 @@ const holdTimers = `{
 
 // The next page takes longer than the grace time, after which a page shows an interruption.
 func TestR22UserSeesNoInterruptionWhileLeavingThePage(t *testing.T) {
+	seedtest.Slow(t)
 	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+
 			`<a id="next" href="/slow?next">next</a><form method="post" action="/sign-out"><button id="out">Sign out</button></form>`)

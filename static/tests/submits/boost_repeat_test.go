@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
@@ -86,6 +87,7 @@ func TestLateRefusalLeavesTheBoostedFormOfAnotherRecordAlone(t *testing.T) {
 }
 
 func TestBoostedFormOfTheNextUserGetsItsOwnKey(t *testing.T) {
+	seedtest.Slow(t)
 	besideEachNeighbour(t, "/", func(t *testing.T, s fixture.BoostedSite, p *chromiumtest.Page, _ fixture.Neighbour) {
 		signIn := func(user string) {
 			s.Set(func() { s.User = user })

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
@@ -233,6 +234,7 @@ func TestBoostedFormReportsALostAnswerAndStoresItsRepeatOnce(t *testing.T) {
 }
 
 func TestBoostedFormsWorkAfterBack(t *testing.T) {
+	seedtest.Slow(t)
 	besideEachNeighbour(t, "/", func(t *testing.T, s fixture.BoostedSite, p *chromiumtest.Page, _ fixture.Neighbour) {
 		var want []string
 		for _, id := range []string{"stays", "actor", "stays", "actor"} {

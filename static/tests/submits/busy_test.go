@@ -12,6 +12,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -174,6 +175,7 @@ func TestS43_FormIsReadyAfterAScriptPreventsTheNextPage(t *testing.T) {
 }
 
 func TestS43_FormIsReadyAfterADownloadAsNextPage(t *testing.T) {
+	seedtest.Slow(t)
 	for _, hasVisits := range []bool{false, true} {
 		s, p := editorSite(t, "/echo?to=/export", hasVisits), fixture.InChromium(t)
 		folder := saveDownloads(t, p)

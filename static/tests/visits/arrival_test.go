@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
@@ -63,6 +64,7 @@ func awaitHeading(p fixture.Window, text string) {
 }
 
 func TestS29_BackLeavesTheErrorPageOfADeletedRecord(t *testing.T) {
+	seedtest.Slow(t)
 	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		for _, record := range []string{"record", "record#part", "record?q=1#part"} {
 			var isDeleted atomic.Bool
