@@ -20,13 +20,13 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
-
-	"github.com/lockstep-go/lockstep/static/internal/webdriver"
 )
 
 const (
 	// deadline limits each wait. It is long, so that tests also pass on a busy machine.
 	deadline = 20 * time.Second
+	// interval is the time between two evaluations of an expression that a test waits for.
+	interval = 15 * time.Millisecond
 	// firstTry is how long a wait waits for the answer to one evaluation. It doubles after each one without an answer.
 	firstTry = 2 * time.Second
 	// lateTries is how many evaluations after the deadline may stay without an answer before a wait fails.
@@ -204,9 +204,9 @@ func (p *Page) WaitText(selector, want string) {
 // A try without an answer is given up and repeated. A browser can lose a command while it replaces the page.
 func (p *Page) wait(done func(context.Context) bool, failure func() string) {
 	p.t.Helper()
-	began, limit, late := time.Now(), firstTry, 0
-	for ; ; webdriver.Pause(began) {
-		if time.Since(began) > deadline {
+	end, limit, late := time.Now().Add(deadline), firstTry, 0
+	for ; ; time.Sleep(interval) {
+		if time.Now().After(end) {
 			late++
 		}
 		ctx, cancel := context.WithTimeout(p.ctx, limit)

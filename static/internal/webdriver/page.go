@@ -1,6 +1,5 @@
 // Package webdriver has what the test drivers for Firefox and WebKit share: reading values from a page, waiting for them, and the user's
-// input. Firefox speaks WebDriver BiDi and WebKit speaks classic WebDriver, which describe input in the same way. The driver for Chromium
-// uses only Pause.
+// input. Firefox speaks WebDriver BiDi and WebKit speaks classic WebDriver, which describe input in the same way.
 package webdriver
 
 import (
@@ -15,6 +14,8 @@ import (
 const (
 	// Deadline is how long a wait lasts before it fails. It is long, because tests must pass on a busy machine.
 	Deadline = 30 * time.Second
+	// Interval is the time between two evaluations of an expression that a test waits for.
+	Interval = 15 * time.Millisecond
 	// firstTry is how long a wait waits for the answer to one evaluation. It doubles after each one without an answer.
 	firstTry = 2 * time.Second
 	// lateTries is how many evaluations after the deadline may stay without an answer before a wait fails.
@@ -100,9 +101,9 @@ func (p *Page) WaitText(selector, want string) {
 // a script that is running when Back or Forward replaces the page.
 func (p *Page) Wait(done func(context.Context) bool, failure func() string) {
 	p.t.Helper()
-	began, limit, late := time.Now(), firstTry, 0
-	for ; ; Pause(began) {
-		if time.Since(began) > Deadline {
+	end, limit, late := time.Now().Add(Deadline), firstTry, 0
+	for ; ; time.Sleep(Interval) {
+		if time.Now().After(end) {
 			late++
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), limit)

@@ -161,11 +161,11 @@ func startDriver(t testing.TB, env []string) (string, error) {
 
 // awaitDriver reports whether the driver becomes ready before it ends or startTimeout passes.
 func awaitDriver(url string, ended <-chan struct{}) bool {
-	for began := time.Now(); time.Since(began) < startTimeout; webdriver.Pause(began) {
+	for end := time.Now().Add(startTimeout); time.Now().Before(end); {
 		select {
 		case <-ended:
 			return false
-		default:
+		case <-time.After(webdriver.Interval):
 		}
 		var status struct{ Ready bool }
 		if call(context.Background(), url+"/status", nil, &status) == nil && status.Ready {
