@@ -175,7 +175,7 @@ lint: ## golangci-lint, Biome and tsc on the files that were added after 88dba65
 	@.ci/lint $(PACKAGES)
 
 modern: ## "go fix" has nothing to modernize
-	@$(call each,$(WORKSPACES),test -z "$$(go fix -diff work 2>/dev/null | tee /dev/stderr)")
+	@$(call each,$(WORKSPACES),go fix -diff work)
 
 verify-sums: ## each go.work.sum is tidy; it runs before other go commands, which would add what is missing
 	@$(call each,$(WORKSPACES),'$(CURDIR)/.ci/worksum' -diff)
@@ -186,7 +186,7 @@ verify-generated: ## the generated files are up to date; it writes them again, s
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }
 
 verify: verify-sums verify-generated ## what a reviewer would ask first, the quickest first: formatting, modules, the manual, vet, linters, compatibility
-	@test -z "$$(gofmt -l . | tee /dev/stderr)"
+	@! gofmt -l . | sed 's/^/not formatted: /' | grep .
 	@$(call each,$(MODULES),go mod tidy -diff)
 	go test -vet=off -short ./internal/repotest
 	@$(call each,$(WORKSPACES),go vet work)
