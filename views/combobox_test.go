@@ -89,12 +89,12 @@ func TestComboboxMarksOnlyAResultThatTheTextNamesAlone(t *testing.T) {
 		{"an equal label that is not shown", slices.Concat([]string{"Green tea"}, others, []string{"Green tea"}), ""},
 	} {
 		html, err := searchIn(t, views.Combobox("city", "City", "", fixedChoices(test.labels)), " green tea ")
-		got := ""
+		var got strings.Builder
 		for _, option := range regexp.MustCompile(`value="(\d+)"[^>]* data-ls-match`).FindAllStringSubmatch(html, -1) {
-			got += option[1]
+			got.WriteString(option[1])
 		}
-		if err != nil || got != test.want {
-			t.Errorf("%s: the match is %q, want %q; %v", test.name, got, test.want, err)
+		if err != nil || got.String() != test.want {
+			t.Errorf("%s: the match is %q, want %q; %v", test.name, got.String(), test.want, err)
 		}
 	}
 }

@@ -40,7 +40,7 @@ type portfolio struct {
 
 func TestUnmarshalFormAloneReadsAFieldAndMarshalFormShowsIt(t *testing.T) {
 	var in portfolio
-	result, err := form.Of(reflect.TypeOf(in)).Decode(map[string][]string{"one": {"a"}, "optional": {"old"}}, form.Options{Language: "de"}, &in)
+	result, err := form.Of(reflect.TypeFor[portfolio]()).Decode(map[string][]string{"one": {"a"}, "optional": {"old"}}, form.Options{Language: "de"}, &in)
 	if err != nil || in.One != "Ade" || len(result.Problems) != 1 || result.Problems[0].Example != "it is old." {
 		t.Errorf("got %+v, %+v, %v", in, result.Problems, err)
 	}
@@ -53,7 +53,7 @@ func TestJSONOfAProgramPassesThroughUnmarshalFormWithoutALanguage(t *testing.T) 
 	const document = `{"one":"X","optional":"X","many":["X"],"by_key":{"X":"X"},"rows":[{"one":"X"}]}`
 	for sent, want := range map[string]string{"x": "[]", "old": "[one optional many by_key rows.0.one by_key.old]"} {
 		var in portfolio
-		result, err := form.Of(reflect.TypeOf(in)).DecodeJSON([]byte(strings.ReplaceAll(document, "X", sent)), form.Options{Language: "de"}, &in)
+		result, err := form.Of(reflect.TypeFor[portfolio]()).DecodeJSON([]byte(strings.ReplaceAll(document, "X", sent)), form.Options{Language: "de"}, &in)
 		var wrong []string
 		for _, p := range result.Problems {
 			wrong = append(wrong, p.Field)

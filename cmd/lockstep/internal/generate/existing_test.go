@@ -181,13 +181,14 @@ func TestSQLiteTimeInAnotherFormatIsOnlyShown(t *testing.T) {
 }
 
 func TestAccountsOfTheApplicationGetNoScreen(t *testing.T) {
-	started := `CREATE TABLE lockstep_row_changes (n integer); CREATE TABLE goose_db_version AS SELECT 1 AS version_id;`
+	var started strings.Builder
+	started.WriteString(`CREATE TABLE lockstep_row_changes (n integer); CREATE TABLE goose_db_version AS SELECT 1 AS version_id;`)
 	for _, name := range []string{"001_accounts", "002_notes"} {
 		script, err := os.ReadFile(filepath.Join(todaysStarter, "migrations", name+".sql"))
 		must(t, err)
-		started += string(script)
+		started.WriteString(string(script))
 	}
-	f := newFolder(t).withSQLite(started)
+	f := newFolder(t).withSQLite(started.String())
 	f.refuses("--admin --table users people", "the application's accounts")
 	f.refuses("--admin --table goose_db_version versions", "to goose")
 	f.refuses("--admin --table notes memos", "by their column owner")

@@ -205,11 +205,12 @@ func (e *existingTable) SampleID() string { return storedSample(e.key, 1).Typed 
 
 // SampleRowsWith returns the code for the rows of the table, or for those that have the Entry of a field.
 func (r *resource) SampleRowsWith(fields ...*field) string {
-	rows := catalog.Quote(r.Existing.table.Name)
+	var rows strings.Builder
+	rows.WriteString(catalog.Quote(r.Existing.table.Name))
 	for _, f := range fields {
-		rows += " WHERE " + catalog.Quote(f.stored.column.Name) + " = " + storedSample(f.stored.column, 2).SQL
+		rows.WriteString(" WHERE " + catalog.Quote(f.stored.column.Name) + " = " + storedSample(f.stored.column, 2).SQL)
 	}
-	return goText(rows)
+	return goText(rows.String())
 }
 
 // Entered returns the fields that the test fills in for a new row. It leaves out a reference that may be empty.

@@ -177,7 +177,7 @@ func TestCommandAsPeopleTypeItGivesTheSameFiles(t *testing.T) {
 }
 
 func TestCommonNamesAreFree(t *testing.T) {
-	for _, plural := range strings.Fields(`accounts assets cases cookies events features fields groups items jobs lists menus messages
+	for plural := range strings.FieldsSeq(`accounts assets cases cookies events features fields groups items jobs lists menus messages
 		packages pages posts rooms rows settings sites tables types`) {
 		newFolder(t).generate(plural + " name:string type:enum:a,b")
 	}

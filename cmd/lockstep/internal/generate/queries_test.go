@@ -18,7 +18,7 @@ func TestEachLiveQueryHasALongInterval(t *testing.T) {
 		f.generate(line)
 	}
 	files := f.files()
-	for _, name := range strings.Fields("rooms.go keys.go times.go bookings.go clients.go deals.go") {
+	for name := range strings.FieldsSeq("rooms.go keys.go times.go bookings.go clients.go deals.go") {
 		if code := files[name]; strings.Count(code, "Every(15 * time.Minute)") != 2 || !strings.Contains(code, "\t\"time\"\n") {
 			t.Errorf("%s lacks an interval or its import:\n%s", name, code)
 		}

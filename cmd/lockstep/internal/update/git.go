@@ -123,7 +123,7 @@ func (r repository) markUnmerged(ctx context.Context, c change) error {
 	}
 	mode, rest, _ := strings.Cut(entry, " ")
 	_, path, _ := strings.Cut(rest, "\t") // with the zero byte at its end
-	entries := "0 " + rest                // the mode 0 removes an entry
+	entries := []byte("0 " + rest)        // the mode 0 removes an entry
 	for i, content := range [][]byte{c.old, c.own, c.next} {
 		if content == nil {
 			continue
@@ -132,9 +132,9 @@ func (r repository) markUnmerged(ctx context.Context, c change) error {
 		if err != nil {
 			return err
 		}
-		entries += fmt.Sprintf("%s %s %d\t%s", mode, strings.TrimSpace(id), i+1, path)
+		entries = fmt.Appendf(entries, "%s %s %d\t%s", mode, strings.TrimSpace(id), i+1, path)
 	}
-	_, err = r.run(ctx, []byte(entries), "update-index", "-z", "--index-info")
+	_, err = r.run(ctx, entries, "update-index", "-z", "--index-info")
 	return err
 }
 

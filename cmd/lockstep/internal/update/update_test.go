@@ -370,7 +370,7 @@ func TestGeneratedCodeWithTheNameOfAnExampleIsNotTouched(t *testing.T) {
 	today, err := starter.Load(todaysFiles)
 	must(t, err)
 	own, skips := texts{"migrations/003_drop.sql": "DROP TABLE notes;"}, []string{}
-	for _, name := range strings.Fields("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
+	for name := range strings.FieldsSeq("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
 		own[name], skips = "", append(skips, "skipped   "+name)
 	}
 	p := newProject(t, today, own)
