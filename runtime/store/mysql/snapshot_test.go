@@ -33,14 +33,15 @@ func TestD30_StoreUnderSnapshotIsolation(t *testing.T) {
 	})
 }
 
-// sample skips all but every sixth test of the suite and those whose names have one of the words, unless
-// LOCKSTEP_TEST_FULL is 1.
+// sample skips all but every sixth test of the suite and those whose names have one of the words. If
+// LOCKSTEP_TEST_FULL is 1, it skips only those with a million messages, which take minutes and which TestStore runs.
 func sample(t *testing.T, always ...string) {
 	t.Helper()
 	h := fnv.New32a()
 	h.Write([]byte(t.Name()))
 	in := func(word string) bool { return strings.Contains(t.Name(), word) }
-	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" && !slices.ContainsFunc(always, in) && h.Sum32()%6 != 0 {
+	full := os.Getenv("LOCKSTEP_TEST_FULL") == "1"
+	if full && in("a_million") || !full && !slices.ContainsFunc(always, in) && h.Sum32()%6 != 0 {
 		t.SkipNow()
 	}
 }

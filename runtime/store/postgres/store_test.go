@@ -126,12 +126,14 @@ func openNew(t testing.TB, options ...string) opened {
 	return open(t, dsn(t, options...), postgres.Config{Schema: newSchema()})
 }
 
-// sample skips all but every tenth test of the suite, others for each i, unless LOCKSTEP_TEST_FULL is 1.
+// sample skips all but every tenth test of the suite, others for each i. If LOCKSTEP_TEST_FULL is 1, it skips only those with a
+// million messages, which take minutes and which TestStore runs.
 func sample(t *testing.T, i int) {
 	t.Helper()
 	h := fnv.New32a()
 	h.Write([]byte(t.Name()[strings.LastIndex(t.Name(), "/")+1:]))
-	if os.Getenv("LOCKSTEP_TEST_FULL") != "1" && (int(h.Sum32()>>8)+i)%10 != 0 {
+	full := os.Getenv("LOCKSTEP_TEST_FULL") == "1"
+	if full && strings.Contains(t.Name(), "a_million") || !full && (int(h.Sum32()>>8)+i)%10 != 0 {
 		t.SkipNow()
 	}
 }
