@@ -83,6 +83,7 @@ func (b *base) waitUntilDrained(t *testing.T, within time.Duration) {
 		(SELECT count(*) FROM lockstep_sends) + (SELECT count(*) FROM lockstep_effects WHERE state = 'pending') +
 		(SELECT count(*) FROM lockstep_reminders)`
 	const turns = `SELECT coalesce(sum(head_sequence), 0) FROM lockstep_instances`
+	defer b.logWorkIfFailed(t)
 	for b.number(t, waiting) > 0 {
 		before := b.number(t, turns)
 		eventually(t, "pending work gets done", within, func() bool { return b.number(t, waiting) == 0 || b.number(t, turns) != before })
