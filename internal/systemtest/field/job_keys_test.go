@@ -161,9 +161,12 @@ func TestJ8_RandomCallsForKeysWithFailuresAndKills(t *testing.T) {
 		upTo := func(ms int) time.Duration { return time.Duration(random.IntN(ms)) * time.Millisecond }
 		var calls []*keyCall
 		var attempts []keyAttempt
-		latest, workers, dead := map[string]*keyCall{}, []*reindexer{startReindexer(t, b), startReindexer(t, b)}, "''"
-		// It is repeated, because a server can commit the last heartbeat of a process after its death.
-		declareDead := func() { b.exec(t, "UPDATE lockstep_processes SET beat_at = 1 WHERE beat_at > 1 AND id IN ("+dead+")") }
+		latest, workers, dead := map[string]*keyCall{}, []*reindexer{startReindexer(t, b), startReindexer(t, b)}, ""
+		// declareDead has the last killed process recovered without the usual wait. It is repeated, because the server may still be ending
+		// that process's transactions. A recovery leaves their rows to the lease, which does not expire here.
+		declareDead := func() {
+			b.exec(t, "UPDATE lockstep_processes SET beat_at = 1, state = 'running', stopped_at = NULL WHERE id = '"+dead+"'")
+		}
 		call := func(key string, cancel bool) {
 			c := &keyCall{key: key}
 			send := func(ctx context.Context) error { return reindex.Cancel(ctx, rt, key) }
@@ -191,8 +194,7 @@ func TestJ8_RandomCallsForKeysWithFailuresAndKills(t *testing.T) {
 			latest[key], calls = c, append(calls, c)
 		}
 		drain := func() {
-			declareDead()
-			b.waitUntilDrained(t, time.Minute)
+			b.repeatUntilDrained(t, time.Minute, declareDead)
 			for _, c := range latest {
 				c.last = true
 			}
@@ -208,7 +210,7 @@ func TestJ8_RandomCallsForKeysWithFailuresAndKills(t *testing.T) {
 				}
 				if n == killAt {
 					w := random.IntN(len(workers))
-					attempts, dead = append(attempts, workers[w].kill(t)...), dead+", '"+workers[w].id+"'"
+					attempts, dead = append(attempts, workers[w].kill(t)...), workers[w].id
 					declareDead()
 					workers[w] = startReindexer(t, b)
 				}

@@ -79,6 +79,12 @@ func eventually(t *testing.T, what string, within time.Duration, done func() boo
 // waitUntilDrained waits until no mailbox or outbox has pending work. It fails if no turn is committed within the given time.
 func (b *base) waitUntilDrained(t *testing.T, within time.Duration) {
 	t.Helper()
+	b.repeatUntilDrained(t, within, func() {})
+}
+
+// repeatUntilDrained is waitUntilDrained, and calls step again and again while it waits.
+func (b *base) repeatUntilDrained(t *testing.T, within time.Duration, step func()) {
+	t.Helper()
 	const waiting = `SELECT (SELECT count(*) FROM lockstep_instances WHERE head_sequence <> next_sequence) +
 		(SELECT count(*) FROM lockstep_sends) + (SELECT count(*) FROM lockstep_effects WHERE state = 'pending') +
 		(SELECT count(*) FROM lockstep_reminders)`
@@ -86,6 +92,9 @@ func (b *base) waitUntilDrained(t *testing.T, within time.Duration) {
 	defer b.logWorkIfFailed(t)
 	for b.number(t, waiting) > 0 {
 		before := b.number(t, turns)
-		eventually(t, "pending work gets done", within, func() bool { return b.number(t, waiting) == 0 || b.number(t, turns) != before })
+		eventually(t, "pending work gets done", within, func() bool {
+			step()
+			return b.number(t, waiting) == 0 || b.number(t, turns) != before
+		})
 	}
 }
