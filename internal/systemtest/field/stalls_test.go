@@ -11,15 +11,18 @@ func (b *base) logWorkIfFailed(t *testing.T) {
 	if !t.Failed() {
 		return
 	}
-	for _, from := range []string{
-		"lockstep_processes", "lockstep_instances WHERE head_sequence <> next_sequence", "lockstep_sends",
-		"lockstep_effects WHERE state = 'pending'", "lockstep_reminders",
+	for _, query := range []string{
+		"SELECT id, state, beat_at, stopped_at FROM lockstep_processes",
+		"SELECT id, owner, lease_until, head_sequence, next_sequence FROM lockstep_instances WHERE head_sequence <> next_sequence",
+		"SELECT count(*) AS sends FROM lockstep_sends",
+		"SELECT id, instance_id, owner, attempts, due_at FROM lockstep_effects WHERE state = 'pending'",
+		"SELECT instance_id, operation, due_at FROM lockstep_reminders",
 	} {
-		t.Logf("%s:\n%s", from, b.describeRows(t, "SELECT * FROM "+from+" LIMIT 20"))
+		t.Logf("%s:\n%s", query, b.describeRows(t, query+" LIMIT 50"))
 	}
 }
 
-// describeRows returns a line for each row of a query, with the name and the start of each value that is not NULL.
+// describeRows returns a line for each row of a query, with each value that is not NULL and its name.
 func (b *base) describeRows(t *testing.T, query string) string {
 	rows := must(b.sql.QueryContext(t.Context(), query))
 	defer func() { _ = rows.Close() }()
@@ -35,7 +38,7 @@ func (b *base) describeRows(t *testing.T, query string) string {
 		}
 		for i, value := range values {
 			if bytes := *value.(*[]byte); bytes != nil {
-				fmt.Fprintf(&text, "%s=%.40q ", columns[i], bytes)
+				fmt.Fprintf(&text, "%s=%s ", columns[i], bytes)
 			}
 		}
 		text.WriteByte('\n')
