@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-SUITES = servers forms client pages starter releases examples
+SUITES = stores servers forms client pages starter releases examples
 LEDGER_PARTS = full-ledger-Chromium full-ledger-Firefox full-ledger-WebKit
 FULL_PARTS = full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update full-race full-crash full-fuzz full-bench full-versions \
 	full-latest-short full-latest-long full-newest

@@ -68,12 +68,12 @@ func TestRunsEndWithTheirResultAndTheirTimes(t *testing.T) {
 		{"a test that fails fails its suite", "FAIL=1", "run servers", false,
 			`--- FAIL: TestServer(?s:.*)\ntest-servers` + times + `  FAILED\n`},
 		{"make test hides the servers, and names the other suites", "FAIL=", "run test ./sqldb -v", true,
-			`required=0 server=\S+make-test-hides(?s:.*)left out:\n\n  make test-servers +PostgreSQL.*\n$`},
+			`required=0 server=\S+make-test-hides(?s:.*)left out:\n\n  make test-servers +.*PostgreSQL.*\n$`},
 		{"make test skips nothing that no other suite runs", "FAIL=", "run test ./unlisted -v", true,
 			`required=1 server=\S+make-test-hides`},
 		{"all of make test names all that it has left out", "FAIL=", "run test", true, `\n  make test-client (?s:.*)\n  make verify `},
 		{"a command that fails", "FAIL=", "time verify go nonsense", false, `\nverify` + times + `  FAILED\n$`},
-		{"an unknown suite", "FAIL=", "run server", false, `^suite: "server" is none of the suites test, servers, `},
+		{"an unknown suite", "FAIL=", "run server", false, `^suite: "server" is none of the suites test, .*servers, `},
 	} {
 		if output, hasPassed := r.run(t, c.variable, c.args); hasPassed != c.passes || !regexp.MustCompile(c.want).MatchString(output) {
 			t.Errorf("%s: passed is %t, and the output must match %s:\n%s", c.name, hasPassed, c.want, output)

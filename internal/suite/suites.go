@@ -23,9 +23,12 @@ type suite struct {
 
 // others are the suites that need more than Go, or more than a few minutes. A folder belongs to the first one that matches it.
 var others = []suite{
-	{name: "servers", content: "PostgreSQL, MySQL, NATS, Redis and S3, and processes that crash", waiting: 2, patterns: []string{
-		"./runtime/store/postgres", "./runtime/store/mysql", "./internal/systemtest/field", "./internal/systemtest/crash", "./runtime",
-		"./livequery", "./sqldb", "./runtime/bus/redis", "./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model",
+	{name: "stores", content: "the store's drivers for PostgreSQL and MySQL", waiting: 0, patterns: []string{
+		"./runtime/store/postgres", "./runtime/store/mysql",
+	}},
+	{name: "servers", content: "the rest of the library on PostgreSQL, MySQL, NATS, Redis and S3, and processes that crash", waiting: 2, patterns: []string{
+		"./internal/systemtest/field", "./internal/systemtest/crash", "./runtime", "./livequery", "./sqldb", "./runtime/bus/redis",
+		"./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model",
 	}},
 	{name: "forms", content: "the client's forms and submits in Chromium, Firefox and WebKit", waiting: 1, patterns: []string{
 		"./static/tests/forms", "./static/tests/submits", "./static/internal/ledgertest", "./static/tests/fields",
