@@ -154,9 +154,10 @@ func (s *shell) runTestsExcept(names []string) {
 }
 
 // randomResources returns the arguments of several commands. Their names are keywords of Go, names that the generated code uses itself,
-// irregular plurals, and the longest possible.
+// irregular plurals, and the longest possible. A full run has all of them in one application, so no two may need the same identifier, as
+// lists and rows do with listRows.
 func randomResources(random *rand.Rand) []string {
-	plurals := strings.Fields(`people types rows tables funcs api_keys pages errors contexts statuses filters lists assets
+	plurals := strings.Fields(`people types rows tables funcs api_keys pages errors contexts statuses filters records assets
 		maps ranges children queries keys responsibilities_of_editors`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
