@@ -165,7 +165,11 @@ func (o *office) start(s files.Store) *officeProcess {
 	p := o.open(s)
 	ended := make(chan error)
 	go func() { ended <- p.Run(o.t.Context()) }()
-	o.t.Cleanup(func() { failOn(o.t, errors.Join(<-ended, p.Close())) })
+	o.t.Cleanup(func() {
+		failOn(o.t, errors.Join(<-ended, p.Close()))
+		// Close does not wait for a running test of the file store, which would create the folder again after its removal. Test does.
+		p.ReportForms().Files.Test(context.Background())
+	})
 	p.live.Mount(p.router)
 	Mount(p.router, "/ops", p.Runtime, p.live)
 	Mount(p.router, "/status", p.Runtime, p.live, Public())
