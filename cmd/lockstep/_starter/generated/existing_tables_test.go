@@ -119,19 +119,19 @@ func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
 	t.Parallel()
 	s, ada := siteWithUntidyOrder(t)
 	s.exec(`CREATE TABLE depots (region varchar(12) REFERENCES "Sales Region" ON DELETE CASCADE); INSERT INTO depots VALUES ('delete')`)
-	s.exec(`CREATE TABLE maps (region varchar(20) REFERENCES "Sales Region" ("Name") ON DELETE SET NULL); INSERT INTO maps VALUES ('South')`)
+	s.exec(`CREATE TABLE tours (region varchar(20) REFERENCES "Sales Region" ("Name") ON DELETE SET NULL); INSERT INTO tours VALUES ('South')`)
 	south := []string{"~64elete"}
 	form := ada.Get("/regions").Form("#selection").Fill("ids", south...)
 	form.Press("Delete")
-	want(t, "alert", form.Alert(), "Nothing was deleted, because “South” is still used in Depots, and “South” is still used in Maps.")
-	want(t, "rows that use it", s.count(`depots`)+s.count(`maps WHERE region = 'South'`), 2)
+	want(t, "alert", form.Alert(), "Nothing was deleted, because “South” is still used in Depots, and “South” is still used in Tours.")
+	want(t, "rows that use it", s.count(`depots`)+s.count(`tours WHERE region = 'South'`), 2)
 
 	cascading := table.New[Region](table.Def{Name: "Sales Region", Alias: "r", Key: table.TextKey, AllowsCascade: true})
 	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error {
 		_, err := cascading.Delete(t.Context(), tx, south)
 		return err
 	}))
-	want(t, "rows after the cascade", s.count(`depots`)+s.count(`maps WHERE region = 'South'`), 0)
+	want(t, "rows after the cascade", s.count(`depots`)+s.count(`tours WHERE region = 'South'`), 0)
 }
 
 func TestUnixMillisecondsAreShownAsATimeOnlyOnSQLite(t *testing.T) {
