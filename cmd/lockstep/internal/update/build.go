@@ -32,12 +32,25 @@ func (app *application) newRequirements(old, today starter.Starter) []string {
 	return modules
 }
 
-// require adds modules to go.mod. If that fails, as without a network, the go command leaves the file as it was.
-func (app *application) require(ctx context.Context, modules []string) error {
+// require adds modules to go.mod, and returns them with the versions that they have got. If that fails, as without a network, the go
+// command leaves the file as it was.
+func (app *application) require(ctx context.Context, modules []string) ([]string, error) {
 	if len(modules) == 0 {
-		return nil
+		return nil, nil
 	}
-	return app.runGo(ctx, append([]string{"get"}, modules...)...)
+	modules = slices.Clone(modules)
+	// A dependency may need a later version of a module that go.mod does not name. "go get" would lower or remove that dependency.
+	for i, module := range modules {
+		path, version, _ := strings.Cut(module, "@")
+		selected, err := app.goOutput(ctx, "list", "-m", "-e", "-mod=readonly", "-f={{.Version}}", path)
+		if err != nil {
+			return nil, err
+		}
+		if semver.Compare(selected, version) > 0 {
+			modules[i] = path + "@" + selected
+		}
+	}
+	return modules, app.runGo(ctx, append([]string{"get"}, modules...)...)
 }
 
 // canBuild reports whether all code is free of conflicts. Otherwise the compiler would only name the markers, and "go mod tidy" could miss
@@ -62,11 +75,17 @@ func (app *application) build(ctx context.Context) error {
 }
 
 func (app *application) runGo(ctx context.Context, args ...string) error {
+	_, err := app.goOutput(ctx, args...)
+	return err
+}
+
+// goOutput runs the go command, and returns its standard output without the last line break.
+func (app *application) goOutput(ctx context.Context, args ...string) (string, error) {
+	var out, messages bytes.Buffer
 	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = app.folder
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		return fmt.Errorf("\"go %s\" has failed (%w):\n%s", strings.Join(args, " "), err, bytes.TrimSpace(out))
+	cmd.Dir, cmd.Stdout, cmd.Stderr = app.folder, &out, &messages
+	if err := cmd.Run(); err != nil {
+		return "", fmt.Errorf("\"go %s\" has failed (%w):\n%s", strings.Join(args, " "), err, strings.TrimSpace(messages.String()+out.String()))
 	}
-	return nil
+	return strings.TrimSpace(out.String()), nil
 }

@@ -132,7 +132,7 @@ func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) err
 	if err != nil {
 		return err
 	}
-	if err := app.require(ctx, p.requires); err != nil {
+	if p.requires, err = app.require(ctx, p.requires); err != nil {
 		return fmt.Errorf("nothing has changed, because %w", err)
 	}
 	if err := app.write(files); err != nil {

@@ -304,6 +304,33 @@ func TestNewRequirementsEnterGoModAndLowerNone(t *testing.T) {
 	}
 }
 
+// go.mod does not name a module whose packages the application has not imported yet, although a dependency may need a later version of it.
+func TestNewRequirementLowersNoDependencyThatNeedsALaterVersion(t *testing.T) {
+	p := newProject(t, starterOf(nil), texts{
+		"go.mod": "module " + module + `
+go 1.26.0
+require example.org/library v1.5.0
+replace example.org/library v1.4.0 => ./earlier
+replace example.org/library v1.5.0 => ./library
+replace example.org/added v1.2.0 => ./added
+replace example.org/added v1.9.0 => ./added
+`,
+		"own.go":         "package app\n\nimport _ \"example.org/library\"\n",
+		"library/go.mod": "module example.org/library\ngo 1.26.0\nrequire example.org/added v1.9.0\n",
+		"library/doc.go": "package library\n",
+		"earlier/go.mod": "module example.org/library\n",
+		"earlier/doc.go": "package library\n",
+		"added/go.mod":   "module example.org/added\n",
+		"added/doc.go":   "package added\n",
+	})
+	today := starterOf(texts{"added.go": "package app\n\nimport _ \"example.org/added\"\n"})
+	today.Requires = map[string]string{"example.org/added": "v1.2.0"}
+	p.update(today, "", "required  example.org/added@v1.9.0", "OK")
+	if goMod := p.git("show :./go.mod"); !strings.Contains(goMod, "library v1.5.0\n") {
+		t.Errorf("the library has another version:\n%s", goMod)
+	}
+}
+
 func TestRefusalNamesItsCauseAndChangesNothing(t *testing.T) {
 	for want, prepare := range map[string]func(project, *starter.Starter){
 		"web app/f":             func(p project, _ *starter.Starter) { p.write(texts{"f": withOwn}) },
