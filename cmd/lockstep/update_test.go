@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 )
@@ -63,6 +64,13 @@ func (r *release) update(t *testing.T) {
 	fresh, err := applicationFiles(updatedModule, origin{checkout: s.checkout})
 	must(t, err)
 	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction|client|team|membership)Feature\(\),\n`)
+	// The code of an unchanged template stays as the release's version of templ has written it.
+	changed := strings.Fields(s.run("git diff --name-only released"))
+	for name := range fresh {
+		if templcode.IsTemplate(name) && !slices.Contains(changed, name) {
+			delete(fresh, templcode.FileOf(name))
+		}
+	}
 	for name, want := range fresh {
 		if got := generatedFeatures.ReplaceAllString(readFile(t, s.dir, name), ""); got != string(want) && !strings.HasPrefix(name, "go.") {
 			t.Errorf("%s differs from that of a new application", name)
@@ -143,7 +151,7 @@ func (s *shell) wantTodaysTeams() {
 // wantWorkingApplication checks the tests and the data of an updated application, and that the update has nothing left to do.
 // An ordinary run takes only the tests in some files, because those of the starter have run in a new application.
 func (s *shell) wantWorkingApplication(testFiles string) {
-	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' 'clients*' migrations")
+	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' 'clients*' migrations ':!*_templ.go'")
 	s.run(commitAll + " && go tool lockstep update && go mod tidy && git diff --exit-code HEAD")
 	if full {
 		s.run("go test -skip DaysPass ./...")
