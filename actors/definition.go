@@ -255,9 +255,11 @@ func (o *Operation) Perform(state any, x *Execution, in any) (out any, err error
 		r.isKnown = r.isKnown && IsInternal(o.Name)
 		r.beginTurn(x)
 	}
-	out, err = o.perform(state, x, in)
-	if err != nil || x.err != nil || x.Run == nil {
-		return out, err
+	if out, err = o.perform(state, x, in); err != nil {
+		return out, withSentNames(in, err)
+	}
+	if x.err != nil || x.Run == nil {
+		return out, nil
 	}
 	x.HandlerActions = len(x.Actions)
 	return out, x.Run.run.endTurn()

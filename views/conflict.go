@@ -73,8 +73,17 @@ func (e editForm) conflictElement(c editform.Conflict) string {
 		return ` <label><input type="radio" name="` + html.EscapeString(editform.FieldChoice+c.Field) + `" value="` + value + `" autocomplete="off"> ` +
 			say(text) + `</label>`
 	}
-	stored := `<q>` + html.EscapeString(strings.ToValidUTF8(c.Stored, "\uFFFD")) + `</q>`
-	return `<span data-ls-conflict="` + html.EscapeString(c.Field) + `" role="group"><span>` + texts.Fill(say(textSomeoneSaved), "{value}", stored) +
+	escape := func(text string) string { return html.EscapeString(strings.ToValidUTF8(text, "\uFFFD")) }
+	parts := c.Parts
+	if len(parts) == 0 {
+		parts = []editform.Part{{Text: textSomeoneSaved, Stored: c.Stored}}
+	}
+	var sentences []string
+	for _, p := range parts {
+		sentences = append(sentences, texts.Fill(say(p.Text), "{label}", escape(p.Label), "{row}", escape(p.Row), "{value}", `<q>`+escape(p.Stored)+`</q>`))
+	}
+	return `<span data-ls-conflict="` + html.EscapeString(c.Field) + `" role="group"` + flag(" data-ls-parts", len(c.Parts) > 0) + `><span>` +
+		strings.Join(sentences, " <br>") +
 		`</span>` + choice(editform.KeepMine, textKeepMine) + choice(editform.UseSaved, textUseSaved) +
 		hiddenInputs([]editform.Hidden{{Name: editform.FieldMine + c.Field, Value: c.Token}}) + `</span>`
 }

@@ -128,6 +128,10 @@ func controlAt(content []byte, t tag) (c editform.Control, ok bool) {
 		c.Min, _ = t.attribute(content, "min")
 		c.Max, _ = t.attribute(content, "max")
 		c.Step, _ = t.attribute(content, "step")
+	case "file":
+		var stored string
+		stored, c.ShowsFile = t.attribute(content, fileAttribute)
+		_, c.File, _ = strings.Cut(stored, " ")
 	case "select":
 		c.Size, _ = t.attribute(content, "size")
 	case "checkbox", "radio":

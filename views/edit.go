@@ -61,7 +61,7 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 	again := rendering.Again(page.edit, stored, page.translate)
 	for i := firstField; i < len(page.fields); i++ {
 		f := &page.fields[i]
-		if f.isOvertaken = again.Overtaken[f.name]; again.Fresh[e.tokens.FieldOf(f.name)] {
+		if f.isOvertaken = again.Overtaken[f.name]; again.Fresh[e.tokens.FieldOf(f.name)] || page.edit.IsReset(f.name) {
 			f.sent = nil
 		}
 	}

@@ -142,10 +142,6 @@ func keepMine(changes edit.Edit, stored reflect.Value) reflect.Value {
 		return merged
 	}
 	merged.Set(stored)
-	chosen := edit.Edit{Values: changes.Values, Changes: map[string]edit.Change{}}
-	for _, conflict := range changes.Merge(merged) {
-		chosen.Changes[conflict.Field] = edit.Change{Base: conflict.Found, List: changes.Changes[conflict.Field].List}
-	}
-	chosen.Merge(merged)
+	changes.Overrule(merged)
 	return merged
 }

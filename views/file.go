@@ -3,8 +3,12 @@ package views
 import (
 	"context"
 	"html"
+	"reflect"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/member"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 
@@ -19,6 +23,36 @@ type KeptFile struct {
 }
 
 var textKeepFile = texts.New("Keep “{name}”")
+
+// fileAttribute marks a file input whose [Field] was given the stored files. Its value is a mark of them, a space and their names, or "" if
+// there are none.
+const fileAttribute = "data-ls-file"
+
+// storedFileAttribute returns the fileAttribute for the value of a Field, or "" if that is no file and no slice of files.
+func storedFileAttribute(value any) string {
+	v := reflect.ValueOf(value)
+	if !v.IsValid() {
+		return ""
+	}
+	if v.Kind() != reflect.Slice {
+		v = reflect.Append(reflect.Zero(reflect.SliceOf(v.Type())), v)
+	}
+	if !member.IsFile(member.Indirect(v.Type().Elem())) {
+		return ""
+	}
+	var keys, names []string
+	for _, element := range v.Seq2() {
+		if element = reflect.Indirect(element); element.Kind() == reflect.Struct && !element.IsZero() {
+			file, _ := reflect.TypeAssert[actors.File](element.Convert(reflect.TypeFor[actors.File]()))
+			keys, names = append(keys, file.Key), append(names, file.Name)
+		}
+	}
+	text := ""
+	if len(keys) > 0 {
+		text = string(form.MarkOf(strings.Join(keys, " "), "")) + " " + strings.ToValidUTF8(strings.Join(names, ", "), "\uFFFD")
+	}
+	return " " + fileAttribute + `="` + html.EscapeString(text) + `"`
+}
 
 // showKeptFiles adds the kept files to the content of a form, each behind its input or the label around that. Such an input is
 // no longer required. The receiver may be nil.

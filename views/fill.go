@@ -130,6 +130,7 @@ func (w *fieldWriter) writeField(t tag, f field) {
 		return
 	case "password":
 	case "file":
+		add += storedFileAttribute(f.value)
 		if _, own := t.attribute(w.text, "accept"); !own && f.accept() != "" {
 			add += ` accept="` + html.EscapeString(f.accept()) + `"`
 		}

@@ -36,7 +36,7 @@ func TestE2_KeepMineWorksInAComponentInsideOfTheForm(t *testing.T) {
 	mustWork(t, err)
 	tab := s.open().set("name", "Mine").set("loans.0.title", "My title")
 	s.open().set("name", "Other").set("loans.0.title", "Other title").submit(303)
-	tab.submit(422, "<q>Other</q>", "<q>Other title, 1.23</q>", `value="Mine"`, `value="My title"`)
+	tab.submit(422, "<q>Other</q>", "<q>Other title</q>", `value="Mine"`, `value="My title"`)
 	tab.set("_ls_choice:name", "mine").set("_ls_choice:loans", "mine").submit(303)
 	if got := runtimetest.Snapshot(t, s.rt, ref); got.Name != "Mine" || got.Loans[0].Title != "My title" {
 		t.Errorf("the actor has %v", got)

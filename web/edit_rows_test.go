@@ -65,19 +65,17 @@ func TestE1_RowsKeepWhatTheUserHasNotChanged(t *testing.T) {
 	})
 }
 
-func TestE2_ListIsOneField(t *testing.T) {
-	withAndWithoutIDs(t, func(t *testing.T, content func(*editTemplate, patron)) {
-		s := newEditSite(t, withLoans(loanA, loanB), content)
-		keeps, yields := s.open().set("loans.1.title", "Mine"), s.open().press("remove:loans.0")
-		s.change(func(p *patron) { p.Loans = []patronLoan{loanC, retitled(loanA, "A2"), loanB} })
-		keeps.submit(422, `data-ls-conflict="loans"`, "<q>C, 3.46; A2, 1.23; B, 2.35</q>", `value="Mine"`)
-		keeps.set("_ls_choice:loans", "mine").submit(303)
-		s.want(withLoans(loanA, retitled(loanB, "Mine")))
+func TestE2_ListWithoutIDsIsOneField(t *testing.T) {
+	s := newEditSite(t, withLoans(loanA, loanB), loanRows(false))
+	keeps, yields := s.open().set("loans.1.title", "Mine"), s.open().press("remove:loans.0")
+	s.change(func(p *patron) { p.Loans = []patronLoan{loanC, retitled(loanA, "A2"), loanB} })
+	keeps.submit(422, `data-ls-conflict="loans"`, "<q>C, 3.46; A2, 1.23; B, 2.35</q>", `value="Mine"`)
+	keeps.set("_ls_choice:loans", "mine").submit(303)
+	s.want(withLoans(loanA, retitled(loanB, "Mine")))
 
-		yields.submit(422).set("_ls_choice:loans", "saved").set("name", "").submit(422, `value="A"`, `value="Mine"`)
-		yields.set("name", "Ada").set("loans.0.title", "A3").submit(303)
-		s.want(withLoans(retitled(loanA, "A3"), retitled(loanB, "Mine")))
-	})
+	yields.submit(422).set("_ls_choice:loans", "saved").set("name", "").submit(422, `value="A"`, `value="Mine"`)
+	yields.set("name", "Ada").set("loans.0.title", "A3").submit(303)
+	s.want(withLoans(retitled(loanA, "A3"), retitled(loanB, "Mine")))
 }
 
 func TestE2_RestartWithoutKeysKeepsTheRows(t *testing.T) {

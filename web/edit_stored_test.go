@@ -143,16 +143,17 @@ func TestE3_ChangeOfTheHandlerIsNoConflict(t *testing.T) {
 	})
 }
 
-// The next edit of a list that the handler has sorted or changed would reach other items, or undo what the user has not seen.
-func TestE3_OwnSaveOfAListIsAConflictIfTheHandlerChangesItsRows(t *testing.T) {
+// The next edit must neither reach another item, nor undo what the user has not seen.
+func TestE3_OwnSaveOfAListIsAConflictOnlyInACellThatTheHandlerHasChanged(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(loans []patronLoan)
 		status int
 		stored string
 	}{
 		"closed field": {func(l []patronLoan) { l[0].Cost++ }, http.StatusOK, " 7:Z2 8:B"},
-		"entry":        {func(l []patronLoan) { l[1].Title = "b" }, http.StatusUnprocessableEntity, " 7:Z 8:b"},
-		"order":        {slices.Reverse[[]patronLoan], http.StatusUnprocessableEntity, " 8:B 7:Z"},
+		"other row":    {func(l []patronLoan) { l[1].Title = "b" }, http.StatusOK, " 7:Z2 8:b"},
+		"entry":        {func(l []patronLoan) { l[0].Title = "z" }, http.StatusUnprocessableEntity, " 7:z 8:B"},
+		"order":        {slices.Reverse[[]patronLoan], http.StatusOK, " 7:Z2 8:B"},
 		"ids":          {func(l []patronLoan) { l[0].ID, l[1].ID = l[1].ID, l[0].ID }, http.StatusUnprocessableEntity, " 8:Z 7:B"},
 	} {
 		runInBubble(t, name, func(t *testing.T) {

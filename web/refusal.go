@@ -61,7 +61,7 @@ func (p *post) fieldErrors(rejections ...error) error {
 	}
 	for _, err := range rejections {
 		for _, problem := range problemsOf(err) {
-			name := p.decoded.FormName(problem.Field)
+			name := p.decoded.FormName(p.edit.SentName(problem.Field))
 			e := Error{Code: problem.Code, Text: messageOf(problem), Field: name, Label: p.input.Label(name)}
 			if own, ok := errors.AsType[*Error](err); ok {
 				e.Label, e.Cause = cmp.Or(own.Label, e.Label), own.Cause

@@ -27,7 +27,7 @@ func (p Precision) compareRows(f *Field, from, to reflect.Value) *List {
 		if position < 0 {
 			continue
 		}
-		row := Row{Item: &Item{items.sums[position], position}, Changed: map[string]*List{}}
+		row := Row{Item: &Item{Sum: items.sums[position], Position: position}, Changed: map[string]*List{}}
 		for cell := range FieldsOf(f.Row).In(from.Index(position), to.Index(i)) {
 			was, is := cell.Get(from.Index(position)), cell.Get(to.Index(i))
 			if (!cell.IsClosed || !p.IsOpen) && !p.isEqual(cell, was, is) {
@@ -38,7 +38,7 @@ func (p Precision) compareRows(f *Field, from, to reflect.Value) *List {
 	}
 	for position, isTaken := range items.isTaken {
 		if !isTaken {
-			list.Removed = append(list.Removed, Item{items.sums[position], position})
+			list.Removed = append(list.Removed, Item{Sum: items.sums[position], Position: position})
 		}
 	}
 	return list

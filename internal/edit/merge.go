@@ -10,18 +10,25 @@ type List struct {
 	Rows    []Row  `json:"rows"` // one for each element of the edit's value
 	Removed []Item `json:"removed,omitempty"`
 	Result  Sum    `json:"result"` // of the list after this change
+
+	ByID *ByID `json:"ids,omitempty"` // nil if the list is one field
 }
 
 // Row is a row of a changed list.
 type Row struct {
 	Item    *Item            `json:"item,omitempty"`    // nil for an added row, which is taken as a whole
 	Changed map[string]*List `json:"changed,omitempty"` // by field; nil unless the field is a list itself
+	Entered Cells            `json:"entered,omitempty"` // of an added row, with List.ByID
 }
 
 // Item identifies an element of the list on which a change is based.
 type Item struct {
 	Sum      Sum `json:"sum"`
 	Position int `json:"at"`
+
+	// With List.ByID:
+	ID    Sum   `json:"id,omitzero"`     // the sum of its id, or 0 if the form lacks that
+	Cells Cells `json:"cells,omitempty"` // as the user knows them; nil if they have not touched a row with an id
 }
 
 // ConflictText is the message of a conflict. Package web replaces it with one that has the field's label.
@@ -31,27 +38,24 @@ const ConflictText = "Someone else has changed this value in the meantime."
 type Conflict struct {
 	Field string `json:"field"`
 	Found *Base  `json:"found"` // the base of the stored value
+
+	Disputes []Dispute `json:"disputes,omitempty"` // nil if the field is in conflict as a whole
 }
 
 // Merge applies the changes to a copy of a record, without changing what the record points to. If there are conflicts, the copy is incomplete.
-func (e Edit) Merge(record reflect.Value) (conflicts []Conflict) {
+func (e Edit) Merge(record reflect.Value) []Conflict { return e.merge(record, false) }
+
+// Overrule is Merge as if the user had kept their value in each conflict.
+func (e Edit) Overrule(record reflect.Value) { e.merge(record, true) }
+
+func (e Edit) merge(record reflect.Value, overrules bool) (conflicts []Conflict) {
 	for _, f := range FieldsOf(record.Type()).setBy(e) {
 		change, isChanged := e.Changes[f.Name]
 		if !isChanged {
 			continue
 		}
-		stored, value := f.Get(record), clone(e.Values[f.Name], 0)
-		if change.Base == nil {
-			f.Set(record, value)
-			continue
-		}
-		switch found := change.Base.BaseOf(f, stored); {
-		case found == *change.Base:
-			f.Set(record, change.List.merge(f, stored, value, found.Precision))
-		case change.List != nil && found.Sum == change.List.Result:
-		case change.List == nil && Precision{}.Sum(f, stored) == Precision{}.Sum(f, value):
-		default:
-			conflicts = append(conflicts, Conflict{f.Name, &found})
+		if conflict := change.apply(f, record, clone(e.Values[f.Name], 0), overrules); conflict != nil {
+			conflicts = append(conflicts, *conflict)
 		}
 	}
 	emptied := map[string]bool{}
@@ -62,6 +66,29 @@ func (e Edit) Merge(record reflect.Value) (conflicts []Conflict) {
 		dropIfEmpty(record, name)
 	}
 	return conflicts
+}
+
+// apply gives a field of a record its new value, or returns its conflict.
+func (c Change) apply(f *Field, record, value reflect.Value, overrules bool) *Conflict {
+	if c.Base == nil {
+		f.Set(record, value)
+		return nil
+	}
+	stored := f.Get(record)
+	found := c.Base.BaseOf(f, stored)
+	switch rows := c.List.findRows(f, stored, value); {
+	case c.List != nil && found != *c.Base && found.Sum == c.List.Result:
+	case rows != nil:
+		if disputes := rows.disputes(); len(disputes) > 0 && !overrules {
+			return &Conflict{f.Name, &found, disputes}
+		}
+		f.Set(record, rows.merge())
+	case found == *c.Base, overrules:
+		f.Set(record, c.List.merge(f, stored, value, found.Precision))
+	case c.List != nil, Precision{}.Sum(f, stored) != Precision{}.Sum(f, value):
+		return &Conflict{Field: f.Name, Found: &found}
+	}
+	return nil
 }
 
 // dropIfEmpty makes the nested struct with a name zero if all its fields are. It ignores a name that the record does not have.

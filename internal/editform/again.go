@@ -21,7 +21,8 @@ type Again struct {
 // Conflict is a field at which the user has to choose between their value and the stored one.
 type Conflict struct {
 	Field  string
-	Stored string // as text
+	Stored string // as text, if the field is in conflict as a whole
+	Parts  []Part // otherwise
 	Token  string // for FieldMine
 }
 
@@ -32,7 +33,7 @@ const placeholder = "-.-"
 // entries with views.Was.
 func (r *Rendering) NeedsStored(q *Request) bool {
 	for name, now := range r.fields {
-		if q.isDisputed(name) || q.fields[name] == nil && len(now.Rows) > 0 {
+		if q.isDisputed(name) || q.fields[name] == nil && len(now.Rows) > 0 || len(r.disputesOf(q, name)) > 0 {
 			return true
 		}
 	}
@@ -61,7 +62,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		} else if f.Row == nil && q.isDisputed(f.Name) {
 			now.Base, now.Untouched = s.Base, s.Untouched
 		}
-		if q.isDisputed(f.Name) {
+		if q.isDisputed(f.Name) && len(r.disputesOf(q, f.Name)) == 0 {
 			now.allowEchoes(q.values[f.Name])
 		}
 		fresh := token{r.destination, *now}
@@ -74,15 +75,19 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		case sent.state == unsealed && (now.Base == nil || pristine.isKnownTo(q, f.Name)):
 			text = r.form.write(f.Name, fresh)
 		default:
+			sent = r.withYields(q, sent, &again)
 			text = r.echo(q, sent, now)
 			again.Overtaken[f.Name] = !q.options.IsPartial && !sent.token.hasBaseOf(now)
-			if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
-				again.Conflicts = append(again.Conflicts, Conflict{f.Name, pristine.textOf(f.Name, translate), r.form.write(f.Name, mine)})
+			if disputes := r.disputesOf(q, f.Name); len(disputes) > 0 {
+				again.Conflicts = append(again.Conflicts, r.conflictOfParts(q, sent, disputes, stored, translate)...)
+			} else if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
+				again.Conflicts = append(again.Conflicts, Conflict{Field: f.Name, Stored: pristine.textOf(f.Name, translate), Token: r.form.write(f.Name, mine)})
 			}
 		}
 		again.Hidden = append(again.Hidden, Hidden{FieldBase + f.Name, text})
 	}
 	for _, row := range r.rows {
+		row.ID = cmp.Or(row.ID, q.rowIDs[row.Name])
 		if row, isNeeded := q.withoutKnownCells(row); isNeeded && !again.Fresh[r.form.FieldOf(row.Name)] {
 			again.Hidden = append(again.Hidden, Hidden{FieldRow, r.form.seal(FieldRow, "", row)})
 		}
@@ -145,7 +150,7 @@ func (r *Rendering) isKnownTo(q *Request, name string) bool {
 // tokenToKeep returns the token with which the user keeps their value, and reports whether a field is in conflict.
 func (q *Request) tokenToKeep(name string, fresh token) (token, bool) {
 	sent := q.fields[name]
-	found := q.conflicts[name]
+	found := q.conflicts[name].Found
 	if found != nil && sent.token.hasBaseOf(&fresh.seen) {
 		fresh.Base = found // the template shows another value than the stored one, so no rendering has its base
 	}
@@ -153,14 +158,17 @@ func (q *Request) tokenToKeep(name string, fresh token) (token, bool) {
 }
 
 // withoutKnownCells returns the token of a row with the fields that the token of its list lacks, and reports whether there are any. A field
-// that an earlier token of the row has described stays as it was.
+// that an earlier token of the row has described stays as it was. A row with an id also needs the fixed fields that show another value now.
 func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
 	row.Cells = maps.Clone(row.Cells)
 	earlier := q.rowTokens[row.Name]
 	for name, cell := range row.Cells {
+		isSameRow := earlier.Sum == row.Sum || row.ID != 0 && earlier.ID == row.ID && earlier.IsAdded == row.IsAdded && !cell.IsFixed
 		if known := q.listed[row.Name+"."+name]; !row.IsAdded && known != nil && known.locksAlike(cell) {
-			delete(row.Cells, name)
-		} else if was := earlier.Cells[name]; was != nil && was.locksAlike(cell) && earlier.Sum == row.Sum {
+			if row.ID == 0 || !cell.IsFixed || known.Untouched == cell.Untouched {
+				delete(row.Cells, name)
+			}
+		} else if was := earlier.Cells[name]; was != nil && was.locksAlike(cell) && isSameRow {
 			row.Cells[name] = was
 		} else {
 			row.Cells[name] = q.withoutSwitchedOff(row.Name+"."+name, cell)
@@ -205,6 +213,8 @@ func textOf(f *edit.Field, n *node[Control], isInRow bool, translate func(string
 	}
 	for _, c := range controls {
 		switch {
+		case c.ShowsFile:
+			parts = append(parts, c.File)
 		case c.isSecret(), c.isButton():
 		case c.Kind == "checkbox" && len(controls) == 1 && c.IsChecked:
 			parts = append(parts, translate(textYes))

@@ -18,11 +18,12 @@ type Control struct {
 	// Kind is the type of an input in lower case, "textarea", "select", "submit" for a button, or "custom" for a custom element.
 	Kind    string
 	Value   string
+	File    string   // the names of the stored files, if a file input was given them
 	Label   string   // of a checkbox or a radio button, or ""
 	Options []Option // of a select
 
-	IsChecked, IsDisabled, IsReadOnly, IsMultiple bool
-	Min, Max, Step, Size                          string // its attributes of these names
+	IsChecked, IsDisabled, IsReadOnly, IsMultiple, ShowsFile bool
+	Min, Max, Step, Size                                     string // its attributes of these names
 }
 
 // Option is an option of a select.

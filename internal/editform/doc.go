@@ -9,4 +9,5 @@
 //	Request.Bases   makes the tokens for the values of an accepted request
 //
 // A list of rows has one token, which describes each field of each row. A row that the user has added has a token of its own.
+// If the rows show fixed ids, the list is merged by row and by cell (byid.go), and a conflict concerns only some of them (disputes.go).
 package editform

@@ -43,12 +43,13 @@ type Rendering struct {
 	controls    group[Control]
 	destination destination
 	fields      map[string]*seen
-	rows        []rowToken // all that are rendered
+	rows        []rowToken                // all that are rendered
+	disputes    map[string][]edit.Dispute // by list, once they were needed
 }
 
 // Render describes the fields of a form.
 func (f Form) Render(content Content) *Rendering {
-	r := &Rendering{form: f, content: content, controls: group[Control]{}}
+	r := &Rendering{form: f, content: content, controls: group[Control]{}, disputes: map[string][]edit.Dispute{}}
 	for name, list := range content.Lists {
 		r.controls.at(f.Record, name)
 		for _, row := range list.Rows {
@@ -83,7 +84,7 @@ func (r *Rendering) describeGroup(prefix string, typ reflect.Type, controls grou
 		var s *seen
 		switch {
 		case f.Row != nil:
-			s = r.describeList(name, f, n)
+			s = r.describeList(name, f, n, item.IsValid())
 		case len(n.values) > 0:
 			s = r.describeField(name, f, n, item)
 		}
@@ -111,6 +112,10 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 	if !s.IsFixed {
 		s.Locked = lockedChoices(n.values)
 	}
+	if stored, ok := r.givenValue(name, f); ok && slices.ContainsFunc(n.values, func(c Control) bool { return c.ShowsFile }) {
+		s.ShowsFile, s.Base = true, new(edit.Precision{}.BaseOf(f, stored))
+		return s
+	}
 	if !slices.ContainsFunc(n.values, func(c Control) bool { return !c.isSecret() && !c.isButton() }) {
 		return s
 	}
@@ -135,20 +140,28 @@ func isFixed(f *edit.Field, controls []Control) bool {
 	return !slices.ContainsFunc(controls, func(c Control) bool { return !c.isLocked() })
 }
 
-// shownValue returns the value of a field. If the template has given another type or nothing, it is read from the text.
-func (r *Rendering) shownValue(name string, f *edit.Field, controls []Control) (reflect.Value, edit.Precision) {
-	given := reflect.ValueOf(r.content.Values[name])
-	if given.IsValid() && given.Type() == f.Type {
-		return given, edit.Precision{}
-	}
-	if given.IsValid() && given.Type() == reflect.PointerTo(f.Type) && !given.IsNil() {
-		return given.Elem(), edit.Precision{}
-	}
-	if given.IsValid() && reflect.PointerTo(given.Type()) == f.Type {
+// givenValue returns the value that the template has given a field, and reports whether that has the field's type, apart from a pointer.
+func (r *Rendering) givenValue(name string, f *edit.Field) (reflect.Value, bool) {
+	switch given := reflect.ValueOf(r.content.Values[name]); {
+	case !given.IsValid():
+	case given.Type() == f.Type:
+		return given, true
+	case given.Type() == reflect.PointerTo(f.Type) && !given.IsNil():
+		return given.Elem(), true
+	case reflect.PointerTo(given.Type()) == f.Type:
 		pointer := reflect.New(given.Type())
 		pointer.Elem().Set(given)
-		return pointer, edit.Precision{}
+		return pointer, true
 	}
+	return reflect.Value{}, false
+}
+
+// shownValue returns the value of a field. If the template has given another type or nothing, it is read from the text.
+func (r *Rendering) shownValue(name string, f *edit.Field, controls []Control) (reflect.Value, edit.Precision) {
+	if value, ok := r.givenValue(name, f); ok {
+		return value, edit.Precision{}
+	}
+	given := reflect.ValueOf(r.content.Values[name])
 	var texts []string
 	_, isSlice := form.At(r.content.Values[name], 0)
 	if given.IsValid() && isSlice == f.IsMany && (given.Kind() != reflect.Bool || controls[0].Kind != "radio") {
@@ -192,7 +205,7 @@ func precisionOf(value reflect.Value, text string) edit.Precision {
 	return edit.Precision{}
 }
 
-func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *seen {
+func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control], isInRow bool) *seen {
 	list, isKnown := r.content.Lists[name]
 	if !isKnown || member.Indirect(list.Items.Type().Elem()) != f.Row {
 		r.Mistake = name
@@ -202,6 +215,7 @@ func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *
 	for position, item := range list.Items.Seq2() {
 		s.Rows = append(s.Rows, seenRow{Index: noRow, Key: list.Keys[position.Int()], Sum: edit.Precision{}.RowSum(f, item)})
 	}
+	var rendered []*seenRow
 	for _, shown := range list.Rows {
 		row, item := &seenRow{}, reflect.Zero(f.Row)
 		if shown.Position >= 0 {
@@ -213,7 +227,13 @@ func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *
 		for cell := range maps.Values(row.Cells) {
 			s.IsFixed = s.IsFixed && cell.IsFixed
 		}
-		r.rows = append(r.rows, rowToken{destination: r.destination, Name: prefix, IsAdded: shown.Position < 0, seenRow: *row})
+		rendered = append(rendered, row)
+	}
+	if !isInRow {
+		s.noteIDs(f, list.Items)
+	}
+	for i, shown := range list.Rows {
+		r.rows = append(r.rows, rowToken{destination: r.destination, Name: rowName(name, shown.Index), IsAdded: shown.Position < 0, seenRow: *rendered[i]})
 	}
 	return s
 }

@@ -24,7 +24,9 @@ const (
 	FieldBase   = "_ls_base:"   // the field's token
 	FieldChoice = "_ls_choice:" // KeepMine or UseSaved
 	FieldMine   = "_ls_mine:"   // the token that KeepMine stands for
+	FieldShows  = "_ls_shows:"  // the token of a later rendering that the untouched cells of a list show, after MayRepeat if that applies
 	FieldRow    = "_ls_row"     // the token of a row that the token of its list does not describe
+	FieldYield  = "_ls_yield"   // in the answer to UseSaved: the name of a cell that has got its stored value
 )
 
 // The ways to resolve a conflict.
@@ -32,6 +34,9 @@ const (
 	KeepMine = "mine"
 	UseSaved = "saved"
 )
+
+// MayRepeat begins the value of FieldShows if a submit of the list has got no answer.
+const MayRepeat = "?"
 
 // Form is one type of edit form.
 type Form struct {
@@ -42,16 +47,23 @@ type Form struct {
 
 // seen is a field as a form has shown it.
 type seen struct {
-	Base      *edit.Base      `json:"b,omitempty"` // nil for a password, a file or a button
+	Base      *edit.Base      `json:"b,omitempty"` // nil for a password, a button, or a file without ShowsFile
 	Untouched hashes          `json:"u,omitempty"` // of what a browser sends if the user leaves it alone
 	IsFixed   bool            `json:"f,omitempty"` // the user cannot change it
 	IsSecret  bool            `json:"p,omitempty"` // a password or a file, which is untouched whenever it is empty
+	ShowsFile bool            `json:"file,omitempty"` // a file input that was given the stored file
 	CanVanish bool            `json:"v,omitempty"` // a browser sends nothing if the user empties it
 	IsEcho    bool            `json:"e,omitempty"` // it is fixed, and shows what a request has sent in place of the stored value
 	Unoffered json.RawMessage `json:"k,omitempty"` // the elements of a slice for which the user has no box or option
 	Locked    []string        `json:"l,omitempty"` // the sorted values of the choices that are disabled
 	Rows      []seenRow       `json:"r,omitempty"` // of a list, one for each item
 	IsSaved   bool            `json:"s,omitempty"` // the rows are those of a submit, and have its keys
+
+	IDs *idList `json:"d,omitempty"` // nil unless it is a list that is merged by the ids of its rows
+
+	// Of a cell in such a list:
+	IsOwn      bool `json:"own,omitempty"` // its base comes from a save or a choice of the user, so it can be newer than any rendering
+	IsDisputed bool `json:"q,omitempty"` // UseSaved gives up its entry
 
 	lockedSums map[edit.Sum]bool // the values of Locked, once a request has needed them
 }
@@ -69,6 +81,11 @@ type seenRow struct {
 	Cells map[string]*seen `json:"c,omitempty"`
 
 	IsSkipped bool `json:"x,omitempty"` // the template shows neither a field of it nor a button to remove it, so it always stays
+
+	// In a list with IDs:
+	ID         edit.Sum `json:"j,omitzero"`  // the sum of its id, or 0 if the form lacks that
+	IsGone     bool     `json:"g,omitempty"` // its item is removed, so it is stored as an added row
+	IsDisputed bool     `json:"q,omitempty"` // UseSaved drops it if it is gone, and otherwise takes back its removal
 }
 
 const noRow = -1
@@ -78,6 +95,8 @@ const noRow = -1
 //	STORED     a keyed hash of the base, which the client compares
 //	UNTOUCHED  readable without a key, so that a form whose key is lost still shows which fields the user has changed
 //	SEALED     the rest. It is encrypted, because the digest of a list includes fields that the page does not show.
+//
+// For a list with IDs, UNTOUCHED ends with idMark and the name of the id, from which the client learns how the list is merged.
 type token struct {
 	destination
 	seen
@@ -91,6 +110,8 @@ type rowToken struct {
 	seenRow
 }
 
+const idMark = "*"
+
 var spelling = base64.RawURLEncoding.Strict()
 
 // write returns the text of the token of a field.
@@ -101,7 +122,9 @@ func (f Form) write(name string, t token) string {
 		stored = mac(f.Keys[0], "stored", f.Name, name, firstMark(t.Actions), string(base))[:9]
 	}
 	untouched := string(t.Untouched)
-	t.Untouched = ""
+	if t.Untouched = ""; t.IDs != nil {
+		untouched += idMark + t.IDs.Name
+	}
 	return spelling.EncodeToString(stored) + "." + untouched + "~" + f.seal(FieldBase+name, untouched, t)
 }
 
@@ -110,6 +133,7 @@ func (f Form) read(name, text string) (t token, ok bool) {
 	_, rest, _ := strings.Cut(text, ".")
 	untouched, sealed, _ := strings.Cut(rest, "~")
 	ok = f.open(FieldBase+name, untouched, sealed, &t)
+	untouched, _, _ = strings.Cut(untouched, idMark)
 	t.Untouched = hashes(untouched)
 	return t, ok
 }

@@ -24,6 +24,9 @@ export const toggles = new MutationObserver((records) => {
 /** Selects the hidden field in which a form records what it shows. internal/form/shown.go defines its value. */
 export const SHOWN = "input[name=_ls_shown]";
 
+/** Marks a file input that was rendered with its stored files. Its value is a mark of them and their names, or "". */
+export const STORED_FILE = "data-ls-file";
+
 const FIELDS = "input,textarea,select";
 /** Selects editors, which are elements whose content the user can edit. */
 export const EDITOR = "[contenteditable]:not([contenteditable=false])";

@@ -6,7 +6,7 @@ import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { settledFieldsOf } from "./tracked.js";
 import { controlsOf, EDIT, tokenInputsOf } from "./controls.js";
-import { describeField, describeValue } from "./summary.js";
+import { describeField, describeRow, describeValue } from "./summary.js";
 
 /** @import { TrackedField } from "./tracked.js" */
 
@@ -41,8 +41,9 @@ export function copyConflicts(form, fresh) {
 }
 
 /** Adds a view, or shows the newest value in it. Its buttons stay, because one can have the focus. @param {TrackedField} tracked @param {HTMLElement} [view] */
-function draw({ form, name, newest }, view) {
-	const fresh = createView(name, describeField(form, name), describeValue(newest.form, name));
+function draw(tracked, view) {
+	const { form, name } = tracked;
+	const fresh = createView(name, describeField(form, name), messageOf(tracked));
 	const message = /** @type {Element} */ (fresh.firstElementChild);
 	if (!view) anchorOf(form, name)?.after(fresh);
 	else if (isServers(view)) view.replaceWith(fresh);
@@ -84,10 +85,31 @@ function anchorOf(form, name) {
 	return wrappers.find((wrapper) => wrapper && wrapper !== form && dom(form).contains(wrapper)) ?? last;
 }
 
-/** @param {string} name @param {string} label @param {string} value */
-function createView(name, label, value) {
-	const [before, after = ""] = translate("Someone else has saved: {value}").split("{value}");
-	const quote = value ? create("q", {}, value) : translate("(empty)");
+/** Returns what a conflict says. @param {TrackedField} tracked @returns {(Node | string)[]} */
+function messageOf({ form, name, newest, disputes, verdict }) {
+	const quote = (/** @type {string} */ saved) => {
+		const value = describeValue(newest.form, saved);
+		return value ? create("q", {}, value) : translate("(empty)");
+	};
+	if (disputes?.length) {
+		return disputes.flatMap(({ row, name: cell, savedName }, i) => [
+			...(i ? [" ", create("br", {})] : []),
+			...fill(translate("Someone else has saved “{label}” in row {row}: {value}"), {
+				label: describeField(form, cell),
+				row: describeRow(form, name, row),
+				value: quote(savedName),
+			}),
+		]);
+	}
+	if (verdict?.message) return [...document.importNode(verdict.message, true).childNodes];
+	return fill(translate("Someone else has saved: {value}"), { value: quote(name) });
+}
+
+/** @param {string} text @param {Record<string, Node | string>} values of its placeholders */
+const fill = (text, values) => text.split(/\{(\w+)\}/).map((part, i) => (i % 2 ? values[part] : part));
+
+/** @param {string} name @param {string} label @param {(Node | string)[]} message */
+function createView(name, label, message) {
 	// A screen reader announces the message while the user can be in another field.
 	const subject = label && create("span", { "data-ls-subject": "" }, `${label}: `);
 	const button = (/** @type {string} */ choice, /** @type {string} */ text) =>
@@ -95,7 +117,7 @@ function createView(name, label, value) {
 	return create(
 		"span",
 		{ "data-ls-conflict": name, role: "group", ...(label && { "aria-label": label }) },
-		create("span", { role: "alert" }, subject, before, quote, after),
+		create("span", { role: "alert" }, subject, ...message),
 		" ",
 		button("mine", translate("Keep mine")),
 		" ",

@@ -1,16 +1,18 @@
 // Carries out the user's choice in a conflict.
 
-import { entered, isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
-import { groupBy, kindOfField } from "../fields/identity.js";
+import { entered, isField, isTick, nameOf, SHOWN, STORED_FILE } from "../fields/fields.js";
+import { groupBy } from "../fields/identity.js";
 import { discardEntry, hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { restore, setDefault } from "../fields/values.js";
 import { baseOf } from "../page/base.js";
-import { dom } from "../page/dom.js";
+import { all, dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden_rendered.js";
+import { attribute } from "../page/html.js";
 import { rebuildWholes } from "../updates/whole.js";
 import { showConflicts } from "./conflict.js";
-import { TOKEN, controlsOf, storedOf, textsOf } from "./controls.js";
+import { TOKEN, controlsOf, storedOf, textsOf, tokenInputsOf } from "./controls.js";
+import { idNameOf } from "./list_cells.js";
 import { overlay, parseShown } from "./overlay.js";
 import { awaitsRows, replaceField } from "./rerender_queue.js";
 
@@ -19,14 +21,17 @@ import { awaitsRows, replaceField } from "./rerender_queue.js";
 
 /** Lets the next submit replace the stored value that the user has seen. @param {TrackedField} tracked */
 export function keepMine(tracked) {
-	const chosen = controlsOf(tracked.form, tracked.name).find((control) => control.checked);
-	// After a reset, the field must show the value of its new token.
-	for (const [control, saved] of pairControls(tracked, tracked.newest)) {
-		if (isField(control)) takeDefault(control, saved);
+	const { form, name, newest, disputes, verdict } = tracked;
+	if (!disputes?.length && !verdict) {
+		const chosen = controlsOf(form, name).find((control) => control.checked);
+		// After a reset, the field must show the value of its new token.
+		for (const [control, saved] of pairControls(form, name, newest.form)) {
+			if (isField(control)) takeDefault(control, saved);
+		}
+		if (chosen) chosen.checked = true; // the new default of another radio button has unchecked it
 	}
-	if (chosen) chosen.checked = true; // the new default of another radio button has unchecked it
-	tracked.resolve();
-	finish(tracked);
+	tracked.resolve(disputes?.length ? undefined : verdict?.token);
+	finish(form, [name]);
 }
 
 /**
@@ -36,15 +41,24 @@ export function keepMine(tracked) {
  */
 export function keepTakenBack(tracked) {
 	if ((!tracked.saves.size && !tracked.unanswered.size) || tracked.values === tracked.newest.values) return;
-	for (const [control, saved] of pairControls(tracked, tracked.newest)) {
+	for (const [control, saved] of pairControls(tracked.form, tracked.name, tracked.newest.form)) {
 		if (!isField(control) || hasEntry(control) || notesOf(control).state === "untouched") continue;
 		if (hasSent(control, entered(saved))) takeDefault(control, saved);
 	}
 }
 
-/** Replaces the user's entry by the stored value. @param {TrackedField} tracked */
+/** Replaces the user's entry by the stored value, in a list with ids only where the two are disputed. @param {TrackedField} tracked */
 export function useSaved(tracked) {
-	const { form, name, newest } = tracked;
+	const { form, name, newest, disputes, verdict } = tracked;
+	if (disputes?.length) {
+		for (const cell of disputes) takeValues(form, cell.name, newest.form, cell.savedName);
+		tracked.resolve();
+		return finish(
+			form,
+			disputes.map((cell) => cell.name),
+		);
+	}
+	if (verdict) return yieldDisputes(tracked, verdict.token);
 	if (rowsAndOptionsOf(form, name) === rowsAndOptionsOf(newest.form, name) && !awaitsRows(form, name))
 		return takeSaved(tracked, newest);
 	replaceField(form, {
@@ -59,17 +73,55 @@ export function useSaved(tracked) {
 /** @param {TrackedField} tracked whose field has the rows and options of saved @param {Rendering} saved */
 function takeSaved(tracked, saved) {
 	tracked.expectChange();
-	for (const [control, rendering] of pairControls(tracked, saved)) takeValue(control, rendering);
-	for (const control of controlsOf(tracked.form, tracked.name)) rebuildWholes(control);
-	finish(tracked);
+	takeValues(tracked.form, tracked.name, saved.form);
+	finish(tracked.form, [tracked.name]);
 }
 
-/** Ends the conflict, and notifies the application's widgets and its autosave as if the user had entered the value. @param {TrackedField} tracked */
-function finish({ form, name }) {
+/** Has the server render a list without the disputed changes. @param {TrackedField} tracked @param {string} token of its verdict */
+function yieldDisputes(tracked, token) {
+	const { form, name } = tracked;
+	replaceField(form, {
+		name,
+		put(data) {
+			data.set(`_ls_choice:${name}`, "saved");
+			data.set(`_ls_mine:${name}`, token);
+		},
+		isWanted: () => tracked.verdict?.token === token,
+		finish(echo) {
+			const next = tokenInputsOf(echo).get(name)?.value ?? "";
+			const yielded = all(echo, "[name=_ls_yield]").map(({ value }) => value);
+			const names = idNameOf(next) ? yielded : [name]; // a server of release 0.6 has given up the whole list
+			for (const cell of names) takeValues(form, cell, echo);
+			tracked.resolve(next);
+			finish(form, names[0] ? names : [name]);
+		},
+	});
+}
+
+/**
+ * Ends a conflict, and notifies the application's widgets and its autosave as if the user had entered the values.
+ * @param {HTMLFormElement} form
+ * @param {string[]} names of its field or of its cells
+ */
+function finish(form, names) {
 	showConflicts(form);
-	const controls = controlsOf(form, name);
-	const control = controls.find((one) => one.checked) ?? controls.find((one) => one.type !== "hidden") ?? controls[0];
-	for (const type of ["input", "change"]) control?.dispatchEvent(new Event(type, { bubbles: true }));
+	for (const name of names) {
+		const controls = controlsOf(form, name);
+		const control = controls.find((one) => one.checked) ?? controls.find((one) => one.type !== "hidden") ?? controls[0];
+		for (const type of ["input", "change"]) control?.dispatchEvent(new Event(type, { bubbles: true }));
+	}
+}
+
+/**
+ * Makes a field or a cell an untouched one with the value of a rendering.
+ * @param {Element} form
+ * @param {string} name
+ * @param {Element} rendering
+ * @param {string} [savedName] that it has there
+ */
+export function takeValues(form, name, rendering, savedName) {
+	for (const [control, saved] of pairControls(form, name, rendering, savedName)) takeValue(control, saved);
+	for (const control of controlsOf(form, name)) rebuildWholes(control);
 }
 
 /** @param {any} control @param {any} saved its rendering */
@@ -79,6 +131,7 @@ function takeValue(control, saved) {
 		else control.value = saved.getAttribute("value") ?? "";
 		return;
 	}
+	if (control.type === "file") control.setAttribute(STORED_FILE, attribute(saved, STORED_FILE));
 	takeDefault(control, saved);
 	discardEntry(control);
 }
@@ -98,13 +151,20 @@ export function takeDefault(field, saved) {
 	restore(rendered, entered(saved));
 }
 
-/** Returns the controls of a field with those of a rendering. @param {TrackedField} tracked @param {Rendering} rendering @returns {[any, any][]} */
-function pairControls({ form, name }, rendering) {
-	// A date picker changes the type of its input.
-	const kindOf = (/** @type {Element} */ control) => (isTick(control) ? kindOfField(control) : nameOf(control));
-	const saved = groupBy(controlsOf(rendering.form, name), kindOf);
+/**
+ * Returns the controls of a field or a cell with those of a rendering.
+ * @param {Element} form
+ * @param {string} name
+ * @param {Element} rendering
+ * @returns {[any, any][]}
+ */
+function pairControls(form, name, rendering, savedName = name) {
+	// The type does not count, because a date picker changes that of its input.
+	const kindOf = (/** @type {any} */ control, /** @type {string} */ start) =>
+		JSON.stringify([nameOf(control).slice(start.length), isTick(control) && control.value]);
+	const saved = groupBy(controlsOf(rendering, savedName), (control) => kindOf(control, savedName));
 	return controlsOf(form, name).flatMap((control) => {
-		const other = saved.get(kindOf(control))?.shift();
+		const other = saved.get(kindOf(control, name))?.shift();
 		return other ? [[control, other]] : [];
 	});
 }
@@ -127,7 +187,7 @@ function rowsAndOptionsOf(form, name) {
 function putSaved(data, { name }, saved) {
 	/** @type {[string, string][]} */
 	const values = [[TOKEN + name, saved.token]];
-	for (const control of controlsOf(saved.form, name))
+	for (const control of controlsOf(saved.form, name).filter(({ type }) => type !== "file"))
 		for (const text of textsOf(control)) values.push([nameOf(control), text]);
 	overlay(data, [name], values, parseShown(dom(saved.form).querySelector(SHOWN)?.value));
 }

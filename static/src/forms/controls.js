@@ -1,18 +1,20 @@
 // Reads the edit fields of a form or of a rendering: their tokens, their controls and what those show.
 // docs/internals/protocol.md describes the tokens.
 
-import { entered, fieldsOf, isField, isTick, nameOf } from "../fields/fields.js";
+import { entered, fieldsOf, isField, isTick, nameOf, STORED_FILE } from "../fields/fields.js";
 import { hasEntry, showsEarly } from "../fields/notes.js";
 import { renderedValue, restore } from "../fields/values.js";
 import { allWithPortals, WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden_rendered.js";
-import { inert } from "../page/html.js";
+import { attribute, inert } from "../page/html.js";
 
 /** Selects the forms whose input is an actors.Edit. */
 export const EDIT = "form[data-ls-edit]";
 /** Begins the name of the hidden input that has a field's token. */
 export const TOKEN = "_ls_base:";
+/** Begins the name under which a request has the token of the rendering that the untouched cells of a list show. */
+export const SHOWS = "_ls_shows:";
 
 const WITHOUT_TOKEN = /^(password|file|submit|reset|button|image)$/;
 
@@ -28,7 +30,7 @@ const WITHOUT_TOKEN = /^(password|file|submit|reset|button|image)$/;
 export const storedOf = (token) => token.split(".")[0];
 
 /**
- * Returns the hidden inputs with the tokens of a form, except those of passwords and files.
+ * Returns the hidden inputs with the tokens of a form, except those of passwords and of files without a base.
  * @param {Element} form
  * @returns {Map<string, HTMLInputElement>} by the names of the fields
  */
@@ -36,6 +38,9 @@ export function tokenInputsOf(form) {
 	const inputs = [...dom(form).querySelectorAll(`input[name^="${TOKEN}"]`)].filter(({ value }) => storedOf(value));
 	return new Map(inputs.map((input) => [input.name.slice(TOKEN.length), input]));
 }
+
+/** Returns the name of a token's field, or any other name as it is. @param {string} name */
+export const withoutPrefix = (name) => name.replace(TOKEN, "").replace(SHOWS, "");
 
 /** Reports whether a control's name is that of an edit field or of a part of it. @param {string} own @param {string} name */
 export const belongsTo = (own, name) => own === name || own.startsWith(`${name}.`);
@@ -50,7 +55,9 @@ export function controlsOf(form, name) {
 	const named = allWithPortals(form, `[name="${CSS.escape(name)}"],[name^="${CSS.escape(name)}."]`).filter(
 		(one) => one !== form,
 	);
-	return named.filter((one) => (isField(one) ? !WITHOUT_TOKEN.test(one.type) : one.localName.includes("-")));
+	return named.filter((one) =>
+		isField(one) ? !WITHOUT_TOKEN.test(one.type) || one.hasAttribute(STORED_FILE) : one.localName.includes("-"),
+	);
 }
 
 /** Reports whether a field has visible controls, and the user can change none. @param {Element} form @param {string} name */
@@ -79,8 +86,14 @@ export const originalOf = (control) =>
 		? String(renderedValue(control))
 		: "";
 
-/** Returns what a control would send. A web component in a rendering has only attributes. @param {any} control */
+/**
+ * Returns what a control would send. A web component in a rendering has only attributes, and a file input stands for its
+ * stored file until the user chooses another.
+ * @param {any} control
+ * @returns {string[]}
+ */
 export function textsOf(control) {
+	if (control.type === "file") return [control.value || attribute(control, STORED_FILE)];
 	if (isTick(control)) return control.checked ? [control.value] : [];
 	if (isField(control)) return [originalOf(control) || entered(control)].flat().map(String);
 	const isChecked = control.checked ?? control.hasAttribute("checked");
@@ -105,7 +118,9 @@ export function copyAsRendered(form) {
 	const fields = allWithPortals(form, "input,textarea,select");
 	for (const field of fields) if (!dom(form).contains(field)) dom(copy).append(inert.importNode(field, true));
 	for (const [i, field] of fieldsOf(copy).entries()) {
-		if (isField(field) && !WITHOUT_TOKEN.test(field.type)) restore(field, received(fields[i]));
+		if (field.type === "file")
+			field.value = ""; // a copy has the chosen files
+		else if (isField(field) && !WITHOUT_TOKEN.test(field.type)) restore(field, received(fields[i]));
 	}
 	return copy;
 }

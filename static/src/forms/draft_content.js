@@ -20,9 +20,9 @@ import { translate } from "../page/translate.js";
 import { changeAlertIn, reportChange } from "./about.js";
 import { RESHAPED } from "./adopt.js";
 import { trackedFieldsOf, isInUse, settledFieldsOf } from "./tracked.js";
-import { takeDefault } from "./conflict_resolution.js";
+import { takeDefault, takeValues } from "./conflict_resolution.js";
 import { showConflicts } from "./conflict.js";
-import { belongsTo, TOKEN, EDIT, tokenInputsOf } from "./controls.js";
+import { belongsTo, controlsOf, EDIT, SHOWS, tokenInputsOf, withoutPrefix } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
 import { expectFiles, namesWithFiles } from "./lost_files.js";
 import { missingIn, quote, restoredForms, textsOf } from "./lost_texts.js";
@@ -76,7 +76,7 @@ export const unsentDrafts = new WeakSet();
 const tokenSources = new WeakMap();
 
 /** Returns the name of the field that a control belongs to. A list is one field. @param {string} name */
-const fieldOf = (name) => name.replace(TOKEN, "").replace(/\.\d+(\..*|$)/, "");
+const fieldOf = (name) => withoutPrefix(name).replace(/\.\d+(\..*|$)/, "");
 
 /**
  * @param {HTMLFormElement} form
@@ -169,7 +169,7 @@ function takeRendered(form, entries, mayKeep) {
 	const isNeeded = (/** @type {string} */ name) =>
 		name === ROW_TOKEN ||
 		name === STEP ||
-		(changed.has(fieldOf(name)) && (name.startsWith(TOKEN) || !leftOut.has(name)));
+		(changed.has(fieldOf(name)) && (name !== withoutPrefix(name) || !leftOut.has(name)));
 	const values = [...new FormData(form)].filter(([name, value]) => typeof value === "string" && isNeeded(name));
 	return { lists, values: /** @type {[string, string][]} */ (values), shown };
 }
@@ -225,15 +225,34 @@ async function render(form, draft, { values, shown }, fields) {
 		name: fields[0] ?? "",
 		put: (data) => overlay(data, [...fields, ROW_TOKEN, STEP], values, shown),
 		isWanted: () => true,
-		finish() {
+		finish(echo) {
 			putValues(form, fields, values);
 			const added = allFieldsOf(form).filter((field) => !before.has(field) && !isHidden(field) && !hasEntry(field));
 			for (const field of added) if (draft.texts.includes(field.value)) clearDefault(field);
 			putTokens(form, draft);
+			for (const tracked of trackedFieldsOf(form).values()) {
+				if (!tracked.merges || !fields.includes(tracked.name)) continue;
+				tracked.shows = new Map(values).get(SHOWS + tracked.name) ?? "";
+				endOldValues(tracked, draft, echo);
+			}
 		},
 	});
 	await untilShaped(form);
 	if (dom(form).isConnected) onTheirWay.delete(form);
+}
+
+/**
+ * Makes the cells of a restored list untouched ones unless the user has changed them, so that they follow updates.
+ * @param {import("./tracked.js").TrackedField} tracked
+ * @param {Draft} draft
+ * @param {Element} echo has the values of the draft
+ */
+function endOldValues({ form, name }, draft, echo) {
+	const entered = new Set(draft.saved.map((entry) => entry.name));
+	for (const control of controlsOf(form, name)) {
+		const isOld = hasEntry(control) && !entered.has(control.name) && notesOf(control).state !== "typed";
+		if (isOld) takeValues(form, control.name, echo);
+	}
 }
 
 /**
@@ -279,7 +298,7 @@ export function putTokens(form, draft) {
 	for (const [name, token] of draft.tokens) {
 		const tracked = fields.get(name);
 		if (!tracked?.isChanged || tokenSources.get(tracked) === draft) continue;
-		tracked.token = token;
+		tracked.restore(token);
 		tokenSources.set(tracked, draft);
 	}
 	showConflicts(form);

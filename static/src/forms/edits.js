@@ -9,7 +9,11 @@ import { adoptHooks } from "./adopt.js";
 import { trackedFieldsOf, isInUse, receive, settledFieldsOf } from "./tracked.js";
 import { keepMine, keepTakenBack, useSaved } from "./conflict_resolution.js";
 import { CONFLICT, copyConflicts, showConflicts } from "./conflict.js";
-import { TOKEN, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
+import { SHOWS, TOKEN, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
+import { idNameOf } from "./list_cells.js";
+
+/** Tells the server that a submit without an answer may have stored the added rows of a list. */
+const MAY_REPEAT = "?";
 
 /** @param {EventTarget | null} target @returns {HTMLFormElement | undefined} */
 function editFormOf(target) {
@@ -56,6 +60,7 @@ function onEcho(form, fresh) {
 	const own = tokenInputsOf(form);
 	const fields = trackedFieldsOf(form);
 	for (const [name, input] of tokenInputsOf(fresh)) {
+		fields.get(name)?.readVerdict(fresh);
 		fields.get(name)?.amend(input.value, fresh);
 		input.value = own.get(name)?.value ?? input.value;
 	}
@@ -70,8 +75,9 @@ function onEcho(form, fresh) {
 export function onFormData({ target, formData }) {
 	const form = editFormOf(target);
 	if (!form) return;
-	for (const [name, { token }] of settledFieldsOf(form)) {
+	for (const [name, { token, shows, unanswered }] of settledFieldsOf(form)) {
 		if (formData.has(TOKEN + name)) formData.set(TOKEN + name, token);
+		if (idNameOf(token)) formData.set(SHOWS + name, (unanswered.size ? MAY_REPEAT : "") + shows);
 		for (const input of controlsOf(form, name).filter(originalOf)) {
 			if (formData.getAll(input.name).length === 1) formData.set(input.name, originalOf(input));
 		}

@@ -1,5 +1,5 @@
-// A list is one field of an edit form. If another person removes a row in which the user has an entry, the form keeps
-// its rows, and the list has a conflict.
+// If another person removes a row of an edit form in which the user has an entry, the form keeps its rows, and the list has
+// a conflict.
 
 import { nameOf } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";

@@ -1,6 +1,6 @@
 // Writes the rows and values of another rendering into the request that renders a form again.
 
-import { TOKEN, belongsTo } from "./controls.js";
+import { belongsTo, withoutPrefix } from "./controls.js";
 
 /**
  * @typedef {object} Shown the value of _ls_shown. internal/form/shown.go defines it.
@@ -20,7 +20,7 @@ export const parseShown = (text) => JSON.parse(String(text || "{}"));
  * @param {Shown} shown of the other rendering
  */
 export function overlay(data, fields, values, shown) {
-	const isReplaced = (/** @type {string} */ name) => fields.some((field) => belongsTo(name.replace(TOKEN, ""), field));
+	const isReplaced = (/** @type {string} */ name) => fields.some((field) => belongsTo(withoutPrefix(name), field));
 	for (const name of new Set(data.keys())) if (isReplaced(name)) data.delete(name);
 	for (const [name, value] of values) if (isReplaced(name)) data.append(name, value);
 

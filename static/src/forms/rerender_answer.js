@@ -26,7 +26,7 @@ import { shapeOf, storedShapes } from "./autosave_shape.js";
  * @property {string} name of the field
  * @property {(data: FormData) => void} put writes them into the request
  * @property {() => boolean} isWanted reports whether the form may still show them
- * @property {() => void} finish is called when it does
+ * @property {(echo: HTMLFormElement) => void} finish is called when it does, with the form as the server has rendered it
  */
 
 /**
@@ -76,12 +76,13 @@ export function showRendering(form, request, { fresh, wrong }, before) {
 		!fieldsOf(form).some((field) => isChangedSince(field, before.snapshot));
 	const storedShape = storedShapes.has(form) && shapeOf(form);
 
+	const echo = request.replacement ? dom(fresh).cloneNode(true) : fresh;
 	if (!request.isQuiet) askedForRendering.add(form);
 	const now = adopt(form, fresh, before.snapshot);
 	askedForRendering.delete(form);
 	if (storedShape && (request.replacement || shapeOf(now) !== storedShape)) storedShapes.delete(now);
 	dom(now).setAttribute(RESHAPED, "");
-	if (request.replacement) queueMicrotask(request.replacement.finish); // after what adopt has left to microtasks
+	queueMicrotask(() => request.replacement?.finish(echo)); // after what adopt has left to microtasks
 	request.finish?.(now);
 	const list = listOf(request.name);
 	// Its error is about the rows that it had.

@@ -6,8 +6,9 @@ import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { trackedFieldsOf, receive } from "./tracked.js";
 import { showConflicts } from "./conflict.js";
-import { TOKEN, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
+import { SHOWS, TOKEN, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
 import { fetchCopy, isLive, PATIENCE, refresh } from "./copy.js";
+import { idNameOf } from "./list_cells.js";
 import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 
 /** @import { TrackedField } from "./tracked.js" */
@@ -15,8 +16,8 @@ import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 /** A submit of another form has no fields here, and the methods do nothing. */
 export class Save {
 	/**
-	 * @type {Map<string, {tracked: TrackedField, token: string, values: string, isChange: boolean, isGiven: boolean}>} by name.
-	 * isGiven: a script has passed the value, which the form does not show.
+	 * @type {Map<string, {tracked: TrackedField, token: string, shows: unknown, values: string, isChange: boolean, isGiven: boolean}>}
+	 * by name. isGiven: a script has passed the value, which the form does not show.
 	 */
 	#fields = new Map();
 	/** @type {Record<string, string>} the tokens that the server has made for the submitted values */
@@ -37,14 +38,18 @@ export class Save {
 			const isChange =
 				!isGiven && !tracked.hasConflict && (tracked.isChanged || storedOf(token) !== storedOf(tracked.newest.token));
 			this.choices += tracked.choices;
-			if (token) this.#fields.set(name, { tracked, token, values: tracked.values, isChange, isGiven });
+			const shows = data.get(SHOWS + name);
+			if (token) this.#fields.set(name, { tracked, token, shows, values: tracked.values, isChange, isGiven });
 		}
 	}
 
 	/** Takes the tokens of an equal submit that may be stored, and whose key this one has. @param {Save} earlier */
 	repeat(earlier) {
 		if (!earlier.#isSent) return;
-		for (const [name, field] of this.#fields) field.token = earlier.#fields.get(name)?.token ?? field.token;
+		for (const [name, field] of this.#fields) {
+			const { token, shows } = earlier.#fields.get(name) ?? field;
+			Object.assign(field, { token, shows });
+		}
 		this.#isSent = true;
 	}
 
@@ -56,7 +61,10 @@ export class Save {
 	/** Puts the tokens into the data of a request. @param {FormData} data */
 	send(data) {
 		this.#isSent = true;
-		for (const [name, { token }] of this.#fields) data.set(TOKEN + name, token);
+		for (const [name, { token, shows }] of this.#fields) {
+			data.set(TOKEN + name, token);
+			if (idNameOf(token)) data.set(SHOWS + name, String(shows ?? ""));
+		}
 	}
 
 	/**
@@ -116,6 +124,7 @@ export class Save {
 			if (!found && own.tracked.token !== own.token) return []; // the token was not valid, and the answer has replaced it
 			// A choice must not be about another value until the page shows that.
 			own.tracked.refusal = { found, isUnseen: own.tracked.refusal?.isUnseen && own.tracked.refusal.found === found };
+			if (found && idNameOf(found)) own.tracked.verdict ??= { token: found };
 			return own.tracked;
 		});
 		const mayBeStored = [...this.#fields.values()].some(({ tracked }) => tracked.unanswered.size);
@@ -148,6 +157,10 @@ async function loadStored(form, refused) {
 		const token = dependent.includes(tracked) ? echoed.get(tracked.name)?.value : tokenOf(tracked);
 		if (token && tracked.refusal === refusal) tracked.confirm(token);
 	}
+	// The form of an automatic save has not shown the page of its refusal.
+	const unnamed = refused.filter((tracked) => tracked.verdict && !tracked.verdict.message && !tracked.disputes?.length);
+	const echo = unnamed[0] && (await fetchEcho(form, new FormData(form)));
+	if (echo) for (const tracked of unnamed) tracked.readVerdict(echo);
 	showConflicts(form);
 }
 

@@ -1,12 +1,13 @@
 // Puts the name and the value of an edit field into words.
 
-import { isField, isTick, nameOf } from "../fields/fields.js";
+import { isField, isTick, nameOf, STORED_FILE } from "../fields/fields.js";
 import { groupBy } from "../fields/identity.js";
 import { baseOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { inert, parse } from "../page/html.js";
+import { attribute, inert, parse } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { controlsOf, textsOf } from "./controls.js";
+import { rowOf } from "./list_cells.js";
 
 const NOT_LABEL = "select,textarea,button,[data-ls-error],[data-ls-conflict]";
 /** Matches the HTML that an editor keeps in a hidden input. */
@@ -28,6 +29,19 @@ export function describeValue(form, name) {
 	const rows = groupBy(visible[0] ? visible : controls, (control) => nameOf(control).slice(name.length).split(".")[1]);
 	const texts = [...rows.values()].map((row) => row.flatMap((control) => wordsOf(form, control)).filter(Boolean));
 	return texts.flatMap((words) => (words[0] ? words.join(", ") : [])).join("; ");
+}
+
+/**
+ * Returns the number of a row in its list, and what its first line of text or select shows.
+ * @param {Element} form
+ * @param {string} list
+ * @param {string} row its name
+ */
+export function describeRow(form, list, row) {
+	const rows = new Set(controlsOf(form, list).map((control) => rowOf(list, nameOf(control))));
+	const first = controlsOf(form, row).find(({ type }) => !/hidden|file|checkbox|radio|textarea/.test(type));
+	const title = first?.value && wordsOf(form, first)[0];
+	return [...rows].indexOf(row) + 1 + (title ? ` (${title})` : "");
 }
 
 /** Returns what the user knows an edit field as, or else its name. @param {Element} form @param {string} name */
@@ -57,6 +71,7 @@ function widgetOf(form, input) {
 
 /** @param {Element} form @param {any} control @returns {string[]} */
 function wordsOf(form, control) {
+	if (control.type === "file") return [attribute(control, STORED_FILE).replace(/^\S+ /, "")];
 	if (isTick(control)) return control.checked ? [labelOf(form, control) || control.value] : [];
 	if (control instanceof HTMLSelectElement) return [...control.selectedOptions].map((option) => option.label);
 	if (control.type === "hidden" && MARKUP.test(control.value)) return [textOfHTML(control.value) || control.value];

@@ -4,15 +4,19 @@
 // field with an entry keeps its token, and so does one that shows an outdated value. Apart from that, only the user's
 // own save and the user's choice in a conflict replace it. A newer token for the same stored value is as good as the old
 // one, and says which choices are disabled now.
+//
+// A list whose rows have ids follows that rule by cell: it takes the token of a rendering that it shows, unless that has
+// changed a cell with an entry. If the list keeps the user's rows instead, the server finds the disputes.
 
 import { isField, isTick, nameOf } from "../fields/fields.js";
 import { isLockedMember } from "../fields/groups.js";
 import { hasEntry } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
-import { dom } from "../page/dom.js";
+import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { RESHAPED } from "./adopt.js";
 import { controlsOf, copyAsRendered, isLocked, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
+import { findDisputes, idNameOf } from "./list_cells.js";
 import { awaitsRemoval } from "./rerender_queue.js";
 
 /** @import { Rendering } from "./controls.js" */
@@ -32,6 +36,13 @@ export class TrackedField {
 	 * its token for the stored value. isUnseen: no rendering has a token for that value.
 	 */
 	refusal;
+	/**
+	 * @type {{token: string, message?: Element} | undefined} the server has found disputes in a list. Both answers to them
+	 * use this token.
+	 */
+	verdict;
+	/** The token of the rendering that the untouched cells of a list show, if that has come after its own. */
+	shows = "";
 	/** How often the user has kept their entry in a conflict. */
 	choices = 0;
 	/** @type {Set<string>} the stored values that the user has replaced, although a rendering can still show them */
@@ -40,7 +51,7 @@ export class TrackedField {
 	#before;
 	/** @type {Rendering | undefined} the newest rendering at the time of the last echo */
 	#beforeEcho;
-	/** What the field showed when it got its token. */
+	/** What the field showed when it got its token, or "" if that is not known. */
 	#original;
 
 	/** @param {HTMLFormElement} form @param {string} name @param {Rendering} rendering that the page has */
@@ -80,9 +91,24 @@ export class TrackedField {
 		return this.#isOvertaken && this.#replaced.has(storedOf(this.newest.token));
 	}
 
+	/** Reports whether the field is a list that the server merges by row and by cell. */
+	get merges() {
+		return !!idNameOf(this.token) && !!idNameOf(this.newest.token);
+	}
+
+	/** The disputed cells of a list that shows the newest rendering and lacks its token, or undefined. See findDisputes. */
+	get disputes() {
+		const { newest } = this;
+		const isShown = this.merges && this.#isOvertaken && storedOf(this.inPage) === storedOf(newest.token);
+		if (!isShown || !this.#original || this.#isAhead || (this.saves.size && !this.refusal)) return undefined;
+		const values = { original: this.#original, own: this.values, saved: newest.values };
+		return findDisputes(this.name, String(idNameOf(this.token)), values);
+	}
+
 	/** Reports whether the user has to choose between their entry and the newest rendering. */
 	get hasConflict() {
-		const isByOther = this.#isOvertaken && !this.#isAhead && (!this.saves.size || !!this.refusal);
+		if (this.verdict?.message || this.disputes?.length) return true;
+		const isByOther = this.#isOvertaken && !this.#isAhead && (!(this.saves.size || this.merges) || !!this.refusal);
 		return (
 			(isByOther || !!this.refusal?.isUnseen) &&
 			this.values !== this.newest.values &&
@@ -105,7 +131,8 @@ export class TrackedField {
 		const isOwnSave = this.#isOvertaken && !this.#isAhead && this.unanswered.has(newest.values);
 		this.#before = undefined;
 		// A click on Remove is about the rows that the user has seen, so it is an entry before its answer shows it.
-		const showsNewest = values === newest.values && !awaitsRemoval(this.form, this.name);
+		const isCurrent = values === newest.values || (!mayBeOlder && this.disputes?.length === 0);
+		const showsNewest = isCurrent && !awaitsRemoval(this.form, this.name);
 		if (isOwnSave || (showsNewest && (isSetByPage || !mayBeOlder))) this.#takeNewest();
 		else if (this.#canFollow) this.token = newest.token;
 		if (!mayBeOlder) this.#replaced.clear();
@@ -116,7 +143,22 @@ export class TrackedField {
 		// An update is rendered without the entries that have locked or unlocked a field, so an amended token stays.
 		if (this.#isOvertaken || !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
 		this.#original = this.newest.values;
+		this.shows = "";
 		this.refusal = undefined;
+		this.verdict = undefined;
+	}
+
+	/**
+	 * Takes note of the disputes that an echo shows for a list. An echo for an earlier token says nothing about them.
+	 * @param {Element} echo
+	 */
+	readVerdict(echo) {
+		const token = tokenInputsOf(echo).get(this.name)?.value ?? "";
+		if (storedOf(token) !== storedOf(this.token)) return;
+		const view = `[data-ls-parts][data-ls-conflict="${CSS.escape(this.name)}"]`;
+		const [message, input] = all(echo, `${view} > :is(span,input)`);
+		if (this.verdict && !message) this.refusal = undefined;
+		this.verdict = message && { token: input.value, message };
 	}
 
 	/**
@@ -157,6 +199,16 @@ export class TrackedField {
 		this.token = token;
 		this.#original = values;
 		this.refusal = undefined;
+		this.verdict = undefined;
+	}
+
+	/** Takes the token of a draft, whose entries the form has got. @param {string} token */
+	restore(token) {
+		if (storedOf(token) !== storedOf(this.token)) {
+			this.shows = this.inPage;
+			if (this.merges) this.#original = "";
+		}
+		this.token = token;
 	}
 
 	/** Takes the token of the newest rendering if a reset has returned to that, even if it is older than an own save. */
@@ -164,9 +216,14 @@ export class TrackedField {
 		if (this.values === this.newest.values) this.#takeNewest();
 	}
 
-	/** Ends a conflict, because the user has seen the newest rendering and has chosen. */
-	resolve() {
+	/**
+	 * Ends a conflict, because the user has seen the newest rendering and has chosen.
+	 * @param {string} [token] that the server has made for the choice
+	 */
+	resolve(token) {
 		this.choices++;
+		if (token) return this.advance(token, "");
+		this.shows = "";
 		const found = this.refusal?.isUnseen && this.refusal.found;
 		this.advance(found || this.newest.token, this.newest.values);
 		if (found) this.#replaced.add(storedOf(this.newest.token));
@@ -204,6 +261,7 @@ export function trackedFieldsOf(form) {
 			candidates.find((one) => one?.name === name && one.action === attribute(form, "action")) ??
 			new TrackedField(form, name, read(name, token));
 		if (![tracked.inPage, tracked.received, tracked.newest.token].includes(token)) tracked.newest = read(name, token);
+		if (storedOf(tracked.inPage) !== storedOf(token)) tracked.shows = token;
 		tracked.inPage = token;
 		tracked.form = form;
 		for (const control of controls) byControl.set(control, tracked);

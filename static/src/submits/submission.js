@@ -7,7 +7,7 @@ import { hasSameEntries, lostTexts, setValueIn, snapshotOf, valueIn } from "../f
 import { controlsIn, setSubmitted } from "../fields/unsaved.js";
 import { isChangeAlert } from "../forms/about.js";
 import { showAcceptance } from "../forms/acceptance.js";
-import { TOKEN, EDIT } from "../forms/controls.js";
+import { EDIT, withoutPrefix } from "../forms/controls.js";
 import { onFormData } from "../forms/edits.js";
 import { quote, textsOf } from "../forms/lost_texts.js";
 import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
@@ -171,7 +171,7 @@ export class Submission {
 	 * @param {FormData} data
 	 */
 	#describe(data) {
-		const values = [...data].filter(([name]) => !name.startsWith(TOKEN) && name !== "_ls_form");
+		const values = [...data].filter(([name]) => name === withoutPrefix(name) && name !== "_ls_form");
 		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
 		return JSON.stringify(
 			[recordOf(this.element), this.url, this.isAutomatic, this.save.choices, ...values],

@@ -118,7 +118,8 @@ export function takeNewerValues(form, copy, update) {
 	const groups = groupsOf(copy, update);
 	const fitting = groups.filter(({ isComplete, pairs }) => isComplete && !pairs.flatMap(missingOptions).length);
 	for (const { pairs, base } of fitting) {
-		if (base && !pairs.some(([field]) => derived.has(field.name))) base[0].value = base[1].value;
+		if (base && pairs.some(([field]) => derived.has(field.name))) continue; // its values must be those of its base
+		if (base) base[0].value = base[1].value;
 		for (const [field, fresh] of pairs) {
 			const rendered = renderedValue(fresh);
 			if (derived.has(field.name) || isSameValue(renderedValue(field), rendered)) continue;

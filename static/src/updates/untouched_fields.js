@@ -21,6 +21,8 @@ import { waitingTargets, waitingUpdates } from "./waiting.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 
+const IN_ROW = /\.\d+(\.|$)/;
+
 /**
  * Shows the newest values in the untouched fields of a form.
  * @param {HTMLFormElement} form
@@ -92,7 +94,7 @@ function renderingIn(form, element, html, scope) {
 }
 
 /** Reports whether a hidden input can name a record, if the server has named none. @param {HTMLInputElement} input */
-const canNameRecord = (input) => !isPerRequestName(input.name) && !isShown(input) && !/\.\d+(\.|$)/.test(input.name);
+const canNameRecord = (input) => !isPerRequestName(input.name) && !isShown(input) && !IN_ROW.test(input.name);
 
 /** Returns what says which record a form or a part of it is about. @param {Element} element */
 function describe(element) {
@@ -136,8 +138,10 @@ function readAgain(data, form, name) {
 export function followUntouched(form, given) {
 	const isUntouched = (/** @type {Field} */ field) => !hasEntry(field) && notesOf(field).state !== "typed";
 	// The offset of a datetime-local is in the form's _ls_shown, which must stay that of its rows.
+	// A cell of an edit form must stay the one that the request's tokens describe.
+	const isCell = (/** @type {Field} */ field) => dom(form).hasAttribute("data-ls-edit") && IN_ROW.test(field.name);
 	const canFollow = (/** @type {Field} */ field) =>
-		isUntouched(field) && isShown(field) && !/^(file|datetime-local)$/.test(field.type);
+		isUntouched(field) && isShown(field) && !isCell(field) && !/^(file|datetime-local)$/.test(field.type);
 	const groups = [...groupBy(allFieldsOf(form), (field) => field.name)]
 		.filter(([name, fields]) => !given.includes(name) && fields.every(canFollow))
 		.map(([name, fields]) => ({ name, fields, values: JSON.stringify(fields.map(entered)) }));

@@ -1,0 +1,205 @@
+package editform
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/edit"
+)
+
+// A list whose rows show fixed ids is merged by row and by cell. Its token says two things about each cell: what the form sends if the user
+// has not touched it, and on which stored value an entry is based. An update can change the first and must not change the second, so the
+// client then sends the token of that update too.
+
+// idList is what the token of such a list has besides its rows. Tokens share it, so it is copied before a change.
+type idList struct {
+	Name  string     `json:"n"`           // of the id in a row
+	Shows edit.Sum   `json:"s,omitzero"`  // the base of the last rendering that the token includes
+	Known []edit.Sum `json:"k,omitempty"` // as in edit.ByID
+
+	// Of the token that a conflict offers:
+	HasDisputes bool  `json:"q,omitempty"`
+	Doubled     []int `json:"d,omitempty"` // the indexes of the added rows that UseSaved drops
+}
+
+// unseen is the sum of a stored value that the user may not have seen. No value has it, so a change of that value is a dispute.
+const unseen edit.Sum = 1
+
+// noteIDs gives a list its IDs, if each item has an id of its own that its row shows and that the user cannot change.
+func (s *seen) noteIDs(list *edit.Field, items reflect.Value) {
+	id := edit.FieldsOf(list.Row).ID()
+	if id == nil || id.IsClosed || strings.Contains(id.Name, "~") || s.showsLists(list) {
+		return
+	}
+	ids, isUsed := make([]edit.Sum, len(s.Rows)), map[edit.Sum]bool{0: true}
+	for position, row := range s.Rows {
+		ids[position] = edit.Precision{}.Sum(id, id.Get(items.Index(position)))
+		if isUsed[ids[position]] || row.Index != noRow && !row.IsSkipped && row.fixedID(id.Name) == 0 {
+			return
+		}
+		isUsed[ids[position]] = true
+	}
+	for position := range s.Rows {
+		s.Rows[position].ID = ids[position]
+	}
+	s.IDs = &idList{Name: id.Name, Shows: s.Base.Sum}
+}
+
+// showsLists reports whether a row of a list has a list of its own.
+func (s *seen) showsLists(list *edit.Field) bool {
+	return slices.ContainsFunc(s.Rows, func(row seenRow) bool {
+		return slices.ContainsFunc(edit.FieldsOf(list.Row).Among(maps.Keys(row.Cells)), func(f *edit.Field) bool { return f.Row != nil })
+	})
+}
+
+// fixedID returns the sum of the cell with a name if the user cannot change it, and otherwise 0.
+func (row seenRow) fixedID(name string) edit.Sum {
+	if cell := row.Cells[name]; cell.hasValue() && cell.IsFixed {
+		return cell.Base.Sum
+	}
+	return 0
+}
+
+// positionsByID returns those of the rows that have an id.
+func (s *seen) positionsByID() map[edit.Sum]int {
+	positions := map[edit.Sum]int{}
+	for position, row := range s.Rows {
+		if row.ID != 0 {
+			positions[row.ID] = position
+		}
+	}
+	return positions
+}
+
+// readShows amends the token of a list by the value of its FieldShows.
+func (q *Request) readShows(sent *sentField, text string) {
+	text, sent.mayRepeat = strings.CutPrefix(text, MayRepeat)
+	if text == "" {
+		return
+	}
+	shown, isAuthentic := q.form.read(sent.Name, text)
+	if isAuthentic && q.accepts(shown.destination) && shown.IDs != nil && shown.IDs.Shows != sent.token.IDs.Shows {
+		sent.token.takeRows(&shown.seen)
+		sent.isAmended = true
+	}
+}
+
+// takeRows gives a list the rows of a later rendering, with the bases that it has.
+func (s *seen) takeRows(shown *seen) {
+	positions := s.positionsByID()
+	var withoutID []int // an own save has added them at the end of the list
+	for position, row := range s.Rows {
+		if row.ID == 0 {
+			withoutID = append(withoutID, position)
+		}
+	}
+	rows := slices.Clone(shown.Rows)
+	for i, row := range slices.Backward(rows) {
+		known := seenRow{Sum: unseen}
+		if position, ok := positions[row.ID]; ok {
+			known = s.Rows[position]
+		} else if last := len(withoutID) - 1; last >= 0 {
+			known, withoutID = s.Rows[withoutID[last]], withoutID[:last]
+		}
+		rows[i] = row.basedOn(known)
+	}
+	ids := *s.IDs
+	ids.Shows = shown.IDs.Shows
+	s.Rows, s.IDs, s.Untouched, s.IsFixed, s.IsSaved = rows, &ids, "", s.IsFixed && shown.IsFixed, false
+}
+
+// basedOn returns a row of a rendering with the bases of the row that the user knows.
+func (row seenRow) basedOn(known seenRow) seenRow {
+	row.Cells = maps.Clone(row.Cells)
+	isSame := true
+	for name, cell := range row.Cells {
+		was, based := known.Cells[name], *cell
+		switch {
+		case cell.IsFixed:
+			continue
+		case was == nil:
+			based.Base = &edit.Base{Sum: unseen}
+		case was.IsOwn && !was.hasBaseOf(cell):
+			based = *was
+		default:
+			based.Base, based.IsDisputed = was.Base, was.IsDisputed
+		}
+		row.Cells[name], isSame = &based, isSame && based.hasBaseOf(cell)
+	}
+	if row.IsDisputed = known.IsDisputed; known.ID != 0 || !isSame { // the sum of an own new row lacks what the handler has added
+		row.Sum = known.Sum
+	}
+	return row
+}
+
+// renderedAs returns a cell of a list's token after the form was rendered again. The template has had newer values, or none if the item is
+// gone, and has written them where it does not repeat entries. The receiver is nil if an entry has added the cell.
+func (s *seen) renderedAs(now *seen, isGone bool) *seen {
+	if s == nil {
+		return now
+	}
+	cell := *s
+	if !isGone {
+		cell.takeLocks(now)
+		cell.IsFixed = now.IsFixed
+	}
+	if isGone || now.IsFixed {
+		cell.Untouched += now.Untouched
+	}
+	return &cell
+}
+
+// hasForeignID reports whether a row without an item has an id that the form has not made and that the list does not know. The client of
+// release 0.6 sends the rows that an update has brought without the token of that update.
+func (q *Request) hasForeignID(row sentRow, list *seen) bool {
+	id := edit.FieldsOf(row.list.Row).ID()
+	if id == nil || q.rowTokens[row.name].IsAdded {
+		return false
+	}
+	sum := edit.Precision{}.Sum(id, id.Get(row.value))
+	return sum != 0 && !slices.ContainsFunc(list.Rows, func(known seenRow) bool { return known.ID == sum })
+}
+
+// identifyRows adds to the change of a list what edit.Edit.Merge needs to merge it by ids. indexes are those of the sent rows.
+func (q *Request) identifyRows(c *change, name string, was *seen, indexes []int) {
+	c.list.ByID = &edit.ByID{Known: slices.Clone(was.IDs.Known)}
+	c.saved.IDs = &idList{Name: was.IDs.Name, Shows: was.IDs.Shows, Known: was.IDs.Known}
+	for i, index := range indexes {
+		row, saved := &c.list.Rows[i], &c.saved.Rows[i]
+		if row.Item == nil {
+			c.list.ByID.MayRepeat = q.fields[name].mayRepeat
+			row.Entered, saved.ID = saved.bases(), saved.fixedID(was.IDs.Name)
+			for cell := range maps.Values(saved.Cells) {
+				cell.IsOwn = true
+			}
+			continue
+		}
+		item := was.Rows[row.Item.Position]
+		if row.Item.ID, saved.ID = item.ID, item.ID; item.ID == 0 || len(row.Changed) > 0 {
+			row.Item.Cells = q.rowAsShown(rowName(name, index), item).bases()
+		}
+		for cell := range row.Changed {
+			saved.Cells[cell].IsOwn = true
+		}
+	}
+	for i := range c.list.Removed {
+		item := &c.list.Removed[i]
+		item.ID, item.Cells = was.Rows[item.Position].ID, was.Rows[item.Position].bases()
+	}
+	for _, row := range c.saved.Rows[len(indexes):] {
+		c.list.ByID.Known = append(c.list.ByID.Known, row.ID)
+	}
+}
+
+// bases returns those of the cells that the user can see and change.
+func (row seenRow) bases() edit.Cells {
+	bases := edit.Cells{}
+	for name, cell := range row.Cells {
+		if !cell.IsFixed && cell.Base != nil && (!cell.IsSecret || cell.ShowsFile) {
+			bases[name] = cell.Base.Sum
+		}
+	}
+	return bases
+}
