@@ -225,6 +225,9 @@ func (q *Request) yield(sent *sentField, values url.Values) {
 			for q.yielded[rowName(sent.Name, next)] {
 				next++
 			}
+			if following, _ := slices.BinarySearch(indexes, next); following == len(indexes) || row.Index < indexes[following] {
+				next = max(next, row.Index) // the rows before it can return later
+			}
 			if n == nil || n.rows[next] == nil {
 				sent.yields, q.yielded[rowName(sent.Name, next)] = append(sent.yields, yield{position, next, ""}), true
 			}

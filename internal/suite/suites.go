@@ -31,7 +31,7 @@ var others = []suite{
 		"./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model",
 	}},
 	{name: "forms", content: "the client's forms and submits in Chromium, Firefox and WebKit", waiting: 1, patterns: []string{
-		"./static/tests/forms", "./static/tests/submits", "./static/internal/ledgertest", "./static/tests/fields",
+		"./static/tests/forms", "./static/tests/submits", "./static/internal/ledgertest", "./static/internal/invoicetest", "./static/tests/fields",
 	}},
 	{name: "client", content: "the rest of the browser client", waiting: 1, patterns: []string{
 		"./static/tests/...", "./static/internal/gallerytest", "./static/...",
