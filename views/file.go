@@ -3,12 +3,9 @@ package views
 import (
 	"context"
 	"html"
-	"reflect"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/internal/member"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 
@@ -30,25 +27,16 @@ const fileAttribute = "data-ls-file"
 
 // storedFileAttribute returns the fileAttribute for the value of a Field, or "" if that is no file and no slice of files.
 func storedFileAttribute(value any) string {
-	v := reflect.ValueOf(value)
-	if !v.IsValid() {
-		return ""
-	}
-	if v.Kind() != reflect.Slice {
-		v = reflect.Append(reflect.Zero(reflect.SliceOf(v.Type())), v)
-	}
-	if !member.IsFile(member.Indirect(v.Type().Elem())) {
+	files, ok := form.FilesIn(value)
+	if !ok {
 		return ""
 	}
 	var keys, names []string
-	for _, element := range v.Seq2() {
-		if element = reflect.Indirect(element); element.Kind() == reflect.Struct && !element.IsZero() {
-			file, _ := reflect.TypeAssert[actors.File](element.Convert(reflect.TypeFor[actors.File]()))
-			keys, names = append(keys, file.Key), append(names, file.Name)
-		}
+	for _, file := range files {
+		keys, names = append(keys, file.Key), append(names, file.Name)
 	}
 	text := ""
-	if len(keys) > 0 {
+	if len(files) > 0 {
 		text = string(form.MarkOf(strings.Join(keys, " "), "")) + " " + strings.ToValidUTF8(strings.Join(names, ", "), "\uFFFD")
 	}
 	return " " + fileAttribute + `="` + html.EscapeString(text) + `"`

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/member"
 )
 
@@ -20,6 +21,27 @@ var fileFields = typeSearch{matches: member.IsFile}
 func (s *Schema) Files() []string { return s.files }
 
 const maxFileRepeats = 100
+
+// FilesIn returns the files in the value of a field, without those that are zero. It reports false if the value is of a type for no files.
+func FilesIn(value any) (files []actors.File, ok bool) {
+	v := reflect.ValueOf(value)
+	if !v.IsValid() {
+		return nil, false
+	}
+	if v.Kind() != reflect.Slice {
+		v = reflect.Append(reflect.Zero(reflect.SliceOf(v.Type())), v)
+	}
+	if !member.IsFile(member.Indirect(v.Type().Elem())) {
+		return nil, false
+	}
+	for _, element := range v.Seq2() {
+		if element = reflect.Indirect(element); element.Kind() == reflect.Struct && !element.IsZero() {
+			file, _ := reflect.TypeAssert[actors.File](element.Convert(reflect.TypeFor[actors.File]()))
+			files = append(files, file)
+		}
+	}
+	return files, true
+}
 
 // fileHolder is the input, a nested struct or a row, with fields that can lead to files.
 type fileHolder struct {
