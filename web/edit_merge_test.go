@@ -104,6 +104,13 @@ func TestE2_ChoiceHoldsOnlyForTheValueThatItHasShown(t *testing.T) {
 	s.want(withLoans(loanA, retitled(loanB, "B2")))
 }
 
+func TestE2_ChoiceCoversOnlyWhatItsMessageNames(t *testing.T) {
+	s := newEditSite(t, withLoans(loanA, loanB), loanRows(true))
+	tab := s.open().set("loans.0.title", "Mine").set("loans.1.title", "Mine too")
+	s.setLoans(retitled(loanA, "A2"), retitled(loanB, "B2"))
+	tab.press("remove:loans.0").set("_ls_choice:loans", "mine").submit(422, "a row that you have removed: <q>A2, 1.23</q>")
+}
+
 func TestE2_RowThatIsStoredAlreadyIsNotAddedUnasked(t *testing.T) {
 	for choice, want := range map[string][]patronLoan{"mine": {loanA, loanD, {Title: "D"}, {Title: "E"}}, "saved": {loanA, loanD, {Title: "E"}}} {
 		for title, shows := range map[string]string{"D": "", "Corrected": "?"} { // the client sends the mark after a lost answer

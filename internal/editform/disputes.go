@@ -118,15 +118,15 @@ func (s *seen) rowWith(id edit.Sum) seenRow {
 // conflictOfParts returns the conflict of a list, or none if the request has removed all disputed rows. stored is as in Again.
 func (r *Rendering) conflictOfParts(q *Request, sent *sentField, disputes []edit.Dispute, stored *Rendering, translate func(string) string) []Conflict {
 	indexes, rendered := q.values[sent.Name].indexes(), r.controls[sent.Name].indexes()
+	// A choice must not cover a row that this request removes. The next one has another dispute about it.
+	disputes = slices.DeleteFunc(slices.Clone(disputes), func(d edit.Dispute) bool {
+		return d.Kind != edit.ChangedRow && !slices.Contains(rendered, indexes[d.Row])
+	})
 	var parts []Part
 	for _, d := range disputes {
 		part := Part{Text: disputeTexts[d.Kind]}
 		if d.Kind != edit.ChangedRow {
-			position, isRendered := slices.BinarySearch(rendered, indexes[d.Row])
-			if !isRendered {
-				continue
-			}
-			part.Row = strconv.Itoa(position+1) + r.titleOfRow(q, sent, indexes[d.Row])
+			part.Row = strconv.Itoa(slices.Index(rendered, indexes[d.Row])+1) + r.titleOfRow(q, sent, indexes[d.Row])
 		}
 		if d.Kind == edit.ChangedCell {
 			part.Label = translate(form.Of(r.form.Record).Label(rowName(sent.Name, 0) + "." + d.Cell))
