@@ -73,10 +73,13 @@ func readEntered(ctx context.Context, name string, into any) (ok bool) {
 		return true
 	}
 
-	if changes, record := edit.Of(decoded.Input); record != nil {
-		readChanges(part, path, changes, record)
-	} else {
+	switch changes, record := edit.Of(decoded.Input); {
+	case record == nil:
 		readInput(part, path, reflect.ValueOf(decoded.Input))
+	case f.page.form.lacksItemFor(name):
+		readInput(part, path, sentRecord(changes, record))
+	default:
+		readChanges(part, path, changes, record)
 	}
 	return !slices.ContainsFunc(decoded.Problems, func(p form.Problem) bool {
 		field, _ := schema.Field(p.Field)
@@ -100,10 +103,22 @@ func readInput(part reflect.Value, path form.Path, input reflect.Value) {
 	part.Set(path.Read(input))
 }
 
-// readChanges applies the changes of an edit to part, which has the stored value at a path.
-func readChanges(part reflect.Value, path form.Path, changes edit.Edit, record reflect.Type) {
+// lacksItemFor reports whether a name belongs to a row that the user has added or whose item is gone.
+func (f *openForm) lacksItemFor(name string) bool {
+	row, _, _ := cutRow(name + ".")
+	return f.bareRows[row]
+}
+
+// sentRecord returns a record with the values of an edit.
+func sentRecord(changes edit.Edit, record reflect.Type) reflect.Value {
 	sent := reflect.New(record).Elem()
 	changes.Fill(sent)
+	return sent
+}
+
+// readChanges applies the changes of an edit to part, which has the stored value at a path.
+func readChanges(part reflect.Value, path form.Path, changes edit.Edit, record reflect.Type) {
+	sent := sentRecord(changes, record)
 	for i, row := range path.Rows {
 		change, isChanged := changes.Changes[row.List]
 		value, isSent := row.Read(sent)

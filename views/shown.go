@@ -20,9 +20,24 @@ type openForm struct {
 	inComponent  bool
 	scope        *scope // around the form
 	lists        []*rowList
+	bareRows     map[string]bool // the names of their rows that have no item
 	times        map[int][]byte  // marks by offset
 	emptySelects map[string]bool // of an edit form: the names of the selects for which a browser may send nothing
 	replacedID   *string         // the hidden id that Field was given, if the form shows the sent one
+}
+
+// addList records a list that the form shows.
+func (f *openForm) addList(l *rowList) {
+	f.lists = append(f.lists, l)
+	for _, row := range l.rows {
+		if row.Position != noItem {
+			continue
+		}
+		if f.bareRows == nil {
+			f.bareRows = map[string]bool{}
+		}
+		f.bareRows[l.rowName(row.Index)] = true
+	}
 }
 
 // addTime records the offset of a time that the form shows.

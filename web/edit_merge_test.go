@@ -169,16 +169,6 @@ func TestE2_CellsAndRowsOfAnUpdateAreNoEntries(t *testing.T) {
 	old.submit(422, "Someone else has saved: <q>")
 }
 
-func TestE2_RowsAreKnownByTheirCellsIfTheHandlerReplacesAllIDs(t *testing.T) {
-	s := newEditSite(t, withLoans(loanA, loanB, loanC), loanRows(true))
-	tab := s.open().set("loans.0.title", "Mine").press("remove:loans.1")
-	a, b, c := loanA, loanB, retitled(loanC, "Theirs")
-	a.ID, b.ID, c.ID = 17, 18, 19
-	s.setLoans(a, b, c)
-	tab.submit(303)
-	s.want(withLoans(retitled(a, "Mine"), c))
-}
-
 func TestE3_SecondSaveFindsTheRowThatTheFirstHasAdded(t *testing.T) {
 	s := newEditSite(t, withLoans(loanA), loanRows(true))
 	tab := s.open().press("add:loans").set("loans.1.title", "D")

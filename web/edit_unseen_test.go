@@ -126,7 +126,7 @@ func TestE2_KeepMineWorksIfARowWithAReadOnlyFieldIsGone(t *testing.T) {
 	tab := s.open().set("loans.1.title", "Mine")
 	s.change(func(p *patron) { p.Loans = []patronLoan{loanA} })
 	tab.submit(422).set("_ls_choice:loans", "mine").submit(303)
-	s.want(withLoans(loanA, patronLoan{Title: "Mine"}))
+	s.want(withLoans(loanA, patronLoan{Title: "Mine", Shelf: loanB.Shelf}))
 }
 
 func TestE1_FirstOptionCanBeChosenInARow(t *testing.T) {

@@ -95,6 +95,9 @@ func (p *post) refuse(err error) {
 		return
 	}
 	why := p.live.explain(p.r, err)
+	if senderOf(p.r) == browser && (why.Code == CodeNotKnown || why.Code == CodeKeyUsed) { // the library's script knows that itself
+		p.edit.NoteMayBeStored()
+	}
 	outcome := &views.Outcome{Code: why.Code, Text: why.Text, Field: why.Field, Details: detailsOf(why.Error), Problems: why.fields}
 	switch isBrowser := senderOf(p.r) == browser; {
 	case isBrowser && why.Code == CodeNotKnown: // the next submit must be compared with the stored one

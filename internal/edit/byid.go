@@ -27,7 +27,7 @@ type Dispute struct {
 	Row   int         `json:"row"` // in List.Rows, or for ChangedRow in List.Removed
 	Cell  string      `json:"cell,omitempty"`
 	ID    Sum         `json:"id,omitzero"`    // of the stored row
-	Found Sum         `json:"found,omitzero"` // of the stored cell, or for ChangedRow of the stored row
+	Found Sum         `json:"found,omitzero"` // of the stored cell, or for ChangedRow of the open fields of the stored row
 }
 
 // DisputeKind says what has happened to the stored list.
@@ -58,7 +58,7 @@ type rowMerge struct {
 	removed []int   // the same for each of Removed
 }
 
-// findRows returns nil if the rows cannot be merged by their ids. The receiver may be nil.
+// findRows returns nil if the list is one field after all, because its ids do not tell which stored row is which. The receiver may be nil.
 func (l *List) findRows(f *Field, stored, value reflect.Value) *rowMerge {
 	if l == nil || l.ByID == nil || f.Row == nil || FieldsOf(f.Row).ID() == nil || len(l.Rows) != value.Len() {
 		return nil
@@ -86,34 +86,74 @@ func (l *List) findRows(f *Field, stored, value reflect.Value) *rowMerge {
 	}
 	found := m.findItems(items, positions)
 	m.kept, m.removed = found[:len(l.Rows)], found[len(l.Rows):]
-	for i, item := range items {
-		isTouched := i >= len(l.Rows) || len(l.Rows[i].Changed) > 0
-		if item != nil && item.ID == 0 && found[i] < 0 && isTouched && slices.Contains(m.isNew, true) { // any of those can be its row
-			return nil
-		}
+	if m.lacksOwnRow(items, found) || m.isRenumbered(items, found) {
+		return nil
 	}
 	return m
 }
 
-// findItems returns the position of each item among the stored rows, or -1. An item is known by its cells if the form lacks its id, as it
-// does after it has saved a new row. All items are if no id is left, because a handler can replace all rows at each save.
+// findItems returns the position of each item among the stored rows, or -1. The items are those of Rows, and then Removed. One is known by
+// its cells if the form lacks its id, as it does after it has saved a new row.
 func (m *rowMerge) findItems(items []*Item, positions map[Sum]int) []int {
-	found, hasLostIDs := slices.Repeat([]int{-1}, len(items)), !slices.Contains(m.isNew, false)
+	found := slices.Repeat([]int{-1}, len(items))
 	for i, item := range items {
 		if item == nil {
 			continue
 		}
 		if position, ok := positions[item.ID]; ok {
-			found[i], m.isNew[position], hasLostIDs = position, false, false
+			found[i], m.isNew[position] = position, false
 		}
 	}
 	for i, item := range items {
-		if item != nil && (item.ID == 0 || hasLostIDs) {
+		if item != nil && item.ID == 0 {
 			found[i] = m.takeEqual(m.isNew, item.Cells)
 		}
 	}
 	return found
 }
+
+// isTouched reports whether the user has changed or removed one of the items of findItems.
+func (m *rowMerge) isTouched(i int) bool { return i >= len(m.Rows) || len(m.Rows[i].Changed) > 0 }
+
+// lacksOwnRow reports whether the user has touched a row without an id that was not found, and that any new stored row can be.
+func (m *rowMerge) lacksOwnRow(items []*Item, found []int) bool {
+	for i, item := range items {
+		if item != nil && item.ID == 0 && found[i] < 0 && m.isTouched(i) {
+			return slices.Contains(m.isNew, true)
+		}
+	}
+	return false
+}
+
+// isRenumbered reports whether rows have got other ids, as they do if a handler deletes and inserts all of them. The sign is that the content
+// of an item has left its id: for a new one while no id is left, or for that of another item.
+func (m *rowMerge) isRenumbered(items []*Item, found []int) bool {
+	id, isUnchanged := m.fields.ID().Name, map[int]bool{}
+	var changed []int
+	for i, item := range items {
+		if item != nil && item.ID != 0 && found[i] >= 0 && m.openSum(found[i]) == item.openSum() {
+			isUnchanged[found[i]] = true
+		} else if item != nil && item.ID != 0 {
+			changed = append(changed, i)
+		}
+	}
+	isAnyIDLeft, contents := slices.Contains(m.isNew, false), map[Sum]bool{}
+	for position := range m.ids {
+		if !isUnchanged[position] && (!isAnyIDLeft || !m.isNew[position]) {
+			contents[m.openSum(position)-CellSum(id, m.ids[position])] = true
+		}
+	}
+	return slices.ContainsFunc(changed, func(i int) bool {
+		return contents[items[i].openSum()-CellSum(id, items[i].ID)] && (!isAnyIDLeft || m.isTouched(i))
+	})
+}
+
+// openSum returns the sum of a stored row without its closed fields, which a handler can compute at each save.
+func (m *rowMerge) openSum(position int) Sum {
+	return Precision{IsOpen: true}.RowSum(m.field, m.stored.Index(position))
+}
+
+func (item *Item) openSum() Sum { return item.Sum - item.Closed }
 
 // takeEqual takes the first free stored row that has some cells. It returns its position, or -1.
 func (m *rowMerge) takeEqual(isFree []bool, cells Cells) int {
@@ -153,9 +193,9 @@ func (m *rowMerge) idOf(row reflect.Value) Sum {
 	return Precision{}.Sum(id, id.Get(row))
 }
 
-// Disputes returns those that a merge into some stored rows would find. The receiver may be nil.
-func (l *List) Disputes(f *Field, stored, value reflect.Value) []Dispute {
-	if m := l.findRows(f, stored, value); m != nil {
+// Disputes returns those that a merge of a list into some stored rows would find.
+func (c Change) Disputes(f *Field, stored, value reflect.Value) []Dispute {
+	if m := c.List.findRows(f, stored, value); m != nil && c.Base.BaseOf(f, stored) != *c.Base {
 		return m.disputes()
 	}
 	return nil
@@ -171,10 +211,10 @@ func (m *rowMerge) disputes() (all []Dispute) {
 	}
 	for i, item := range m.Removed {
 		position := m.removed[i]
-		if position < 0 || m.ids[position] != item.ID { // it is gone, or has the cells that the user has seen
+		if position < 0 || item.ID == 0 { // it is gone, or has the cells that the user has seen
 			continue
 		}
-		if found := (Precision{}).RowSum(m.field, m.stored.Index(position)); found != item.Sum {
+		if found := m.openSum(position); found != item.openSum() {
 			all = append(all, Dispute{Kind: ChangedRow, Row: i, ID: item.ID, Found: found})
 		}
 	}

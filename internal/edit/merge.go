@@ -27,8 +27,9 @@ type Item struct {
 	Position int `json:"at"`
 
 	// With List.ByID:
-	ID    Sum   `json:"id,omitzero"`     // the sum of its id, or 0 if the form lacks that
-	Cells Cells `json:"cells,omitempty"` // as the user knows them; nil if they have not touched a row with an id
+	ID     Sum   `json:"id,omitzero"`     // the sum of its id, or 0 if the form lacks that
+	Closed Sum   `json:"closed,omitzero"` // what its closed fields add to Sum
+	Cells  Cells `json:"cells,omitempty"` // as the user knows them; nil for a row with an id unless they have changed it
 }
 
 // ConflictText is the message of a conflict. Package web replaces it with one that has the field's label.
@@ -79,7 +80,7 @@ func (c Change) apply(f *Field, record, value reflect.Value, overrules bool) *Co
 	switch rows := c.List.findRows(f, stored, value); {
 	case c.List != nil && found != *c.Base && found.Sum == c.List.Result:
 	case rows != nil:
-		if disputes := rows.disputes(); len(disputes) > 0 && !overrules {
+		if disputes := rows.disputes(); len(disputes) > 0 && found != *c.Base && !overrules {
 			return &Conflict{f.Name, &found, disputes}
 		}
 		f.Set(record, rows.merge())

@@ -75,7 +75,9 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		case sent.state == unsealed && (now.Base == nil || pristine.isKnownTo(q, f.Name)):
 			text = r.form.write(f.Name, fresh)
 		default:
-			sent = r.withYields(q, sent, &again)
+			if sent = r.withYields(q, sent, &again); sent.mayRepeat {
+				again.Hidden = append(again.Hidden, Hidden{FieldShows + f.Name, MayRepeat})
+			}
 			text = r.echo(q, sent, now)
 			again.Overtaken[f.Name] = !q.options.IsPartial && !sent.token.hasBaseOf(now)
 			if disputes := r.disputesOf(q, f.Name); len(disputes) > 0 {
@@ -87,7 +89,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		again.Hidden = append(again.Hidden, Hidden{FieldBase + f.Name, text})
 	}
 	for _, row := range r.rows {
-		row.ID = cmp.Or(row.ID, q.rowIDs[row.Name])
+		row.ID = cmp.Or(row.ID, q.items[row.Name].ID)
 		if row, isNeeded := q.withoutKnownCells(row); isNeeded && !again.Fresh[r.form.FieldOf(row.Name)] {
 			again.Hidden = append(again.Hidden, Hidden{FieldRow, r.form.seal(FieldRow, "", row)})
 		}
@@ -144,6 +146,9 @@ func (r *Rendering) echo(q *Request, sent *sentField, now *seen) string {
 // isKnownTo reports whether a field shows what the sender of a request has been shown, or what they have entered.
 func (r *Rendering) isKnownTo(q *Request, name string) bool {
 	now := r.fields[name]
+	if now != nil && now.ShowsFile { // any stored file is sent as nothing
+		return !now.hasValue()
+	}
 	return now != nil && (now.Untouched == q.fields[name].token.Untouched || now.Untouched.has(q.values[name].hash(asSent)))
 }
 
@@ -158,9 +163,11 @@ func (q *Request) tokenToKeep(name string, fresh token) (token, bool) {
 }
 
 // withoutKnownCells returns the token of a row with the fields that the token of its list lacks, and reports whether there are any. A field
-// that an earlier token of the row has described stays as it was. A row with an id also needs the fixed fields that show another value now.
+// that an earlier token of the row has described stays as it was. A row with an id also needs the fixed fields that show another value now,
+// and those that the template leaves out now, because an absent box would count as unchecked.
 func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
-	row.Cells = maps.Clone(row.Cells)
+	rendered := row.Cells
+	row.Cells = maps.Clone(rendered)
 	earlier := q.rowTokens[row.Name]
 	for name, cell := range row.Cells {
 		isSameRow := earlier.Sum == row.Sum || row.ID != 0 && earlier.ID == row.ID && earlier.IsAdded == row.IsAdded && !cell.IsFixed
@@ -172,6 +179,11 @@ func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
 			row.Cells[name] = was
 		} else {
 			row.Cells[name] = q.withoutSwitchedOff(row.Name+"."+name, cell)
+		}
+	}
+	for name := range q.items[row.Name].Cells {
+		if rendered[name] == nil {
+			row.Cells[name] = &seen{IsFixed: true}
 		}
 	}
 	return row, len(row.Cells) > 0

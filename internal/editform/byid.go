@@ -1,6 +1,7 @@
 package editform
 
 import (
+	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -12,6 +13,9 @@ import (
 // A list whose rows show fixed ids is merged by row and by cell. Its token says two things about each cell: what the form sends if the user
 // has not touched it, and on which stored value an entry is based. An update can change the first and must not change the second, so the
 // client then sends the token of that update too.
+//
+// The list is one field if its rendering lacks such ids (noteIDs), if the sent rows do not fit the token (compareList), or if the ids of the
+// stored rows do not (edit.List.findRows).
 
 // idList is what the token of such a list has besides its rows. Tokens share it, so it is copied before a change.
 type idList struct {
@@ -42,7 +46,8 @@ func (s *seen) noteIDs(list *edit.Field, items reflect.Value) {
 		isUsed[ids[position]] = true
 	}
 	for position := range s.Rows {
-		s.Rows[position].ID = ids[position]
+		row := &s.Rows[position]
+		row.ID, row.Closed = ids[position], row.Sum-edit.Precision{IsOpen: true}.RowSum(list, items.Index(position))
 	}
 	s.IDs = &idList{Name: id.Name, Shows: s.Base.Sum}
 }
@@ -71,6 +76,16 @@ func (s *seen) positionsByID() map[edit.Sum]int {
 		}
 	}
 	return positions
+}
+
+// NoteMayBeStored notes that an earlier submit of the request's form can be stored. The receiver may be nil.
+func (q *Request) NoteMayBeStored() {
+	if q == nil {
+		return
+	}
+	for _, sent := range q.fields {
+		sent.mayRepeat = sent.token.IDs != nil
+	}
 }
 
 // readShows amends the token of a list by the value of its FieldShows.
@@ -117,7 +132,7 @@ func (row seenRow) basedOn(known seenRow) seenRow {
 	for name, cell := range row.Cells {
 		was, based := known.Cells[name], *cell
 		switch {
-		case cell.IsFixed:
+		case cell.IsFixed && (was == nil || was.IsFixed):
 			continue
 		case was == nil:
 			based.Base = &edit.Base{Sum: unseen}
@@ -126,29 +141,41 @@ func (row seenRow) basedOn(known seenRow) seenRow {
 		default:
 			based.Base, based.IsDisputed = was.Base, was.IsDisputed
 		}
+		based.IsFixed = false // the entry is older than the lock
 		row.Cells[name], isSame = &based, isSame && based.hasBaseOf(cell)
 	}
 	if row.IsDisputed = known.IsDisputed; known.ID != 0 || !isSame { // the sum of an own new row lacks what the handler has added
-		row.Sum = known.Sum
+		row.Sum, row.Closed = known.Sum, known.Closed
 	}
 	return row
 }
 
-// renderedAs returns a cell of a list's token after the form was rendered again. The template has had newer values, or none if the item is
-// gone, and has written them where it does not repeat entries. The receiver is nil if an entry has added the cell.
-func (s *seen) renderedAs(now *seen, isGone bool) *seen {
+// renderedAs returns a cell of a list's token after the form was rendered again. If someone else has changed or removed the item, the
+// template has written other values where it does not repeat entries, and its locks are newer than the entries. The receiver is nil if an
+// entry has added the cell.
+func (s *seen) renderedAs(now *seen, isChanged, isGone bool) *seen {
 	if s == nil {
 		return now
 	}
 	cell := *s
 	if !isGone {
 		cell.takeLocks(now)
-		cell.IsFixed = now.IsFixed
 	}
 	if isGone || now.IsFixed {
 		cell.Untouched += now.Untouched
 	}
+	cell.IsFixed, cell.CanVanish = cell.IsFixed || now.IsFixed && !isChanged, now.CanVanish
 	return &cell
+}
+
+// columnsOfGone returns the cells of a row whose item is gone, for checkAddedRow. The new item may have the old one's fixed values, but not
+// its id.
+func (q *Request) columnsOfGone(name string, row seenRow, id string) map[string]*seen {
+	columns := q.rowAsShown(name, row).Cells
+	if columns[id] != nil {
+		columns[id] = cmp.Or(q.rowTokens[name].Cells[id], columns[id].withoutValue())
+	}
+	return columns
 }
 
 // hasForeignID reports whether a row without an item has an id that the form has not made and that the list does not know. The client of
@@ -177,7 +204,8 @@ func (q *Request) identifyRows(c *change, name string, was *seen, indexes []int)
 			continue
 		}
 		item := was.Rows[row.Item.Position]
-		if row.Item.ID, saved.ID = item.ID, item.ID; item.ID == 0 || len(row.Changed) > 0 {
+		row.Item.ID, row.Item.Closed, saved.ID, saved.Closed = item.ID, item.Closed, item.ID, item.Closed
+		if item.ID == 0 || len(row.Changed) > 0 {
 			row.Item.Cells = q.rowAsShown(rowName(name, index), item).bases()
 		}
 		for cell := range row.Changed {
@@ -185,19 +213,21 @@ func (q *Request) identifyRows(c *change, name string, was *seen, indexes []int)
 		}
 	}
 	for i := range c.list.Removed {
-		item := &c.list.Removed[i]
-		item.ID, item.Cells = was.Rows[item.Position].ID, was.Rows[item.Position].bases()
+		item, row := &c.list.Removed[i], was.Rows[c.list.Removed[i].Position]
+		if item.ID, item.Closed = row.ID, row.Closed; row.ID == 0 {
+			item.Cells = row.bases()
+		}
 	}
 	for _, row := range c.saved.Rows[len(indexes):] {
 		c.list.ByID.Known = append(c.list.ByID.Known, row.ID)
 	}
 }
 
-// bases returns those of the cells that the user can see and change.
+// bases returns those of the cells that the user can change.
 func (row seenRow) bases() edit.Cells {
 	bases := edit.Cells{}
 	for name, cell := range row.Cells {
-		if !cell.IsFixed && cell.Base != nil && (!cell.IsSecret || cell.ShowsFile) {
+		if !cell.IsFixed && cell.Base != nil {
 			bases[name] = cell.Base.Sum
 		}
 	}

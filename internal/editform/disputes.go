@@ -2,11 +2,10 @@ package editform
 
 import (
 	"cmp"
-	"maps"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
@@ -14,7 +13,8 @@ import (
 )
 
 // The conflict of a list with IDs offers one token for both answers. It is the token that the user has sent, with the stored values as the
-// bases of the disputed parts, and with a mark on each of these. KeepMine ignores the marks, and UseSaved gives up what they name.
+// bases of the disputed parts, and with a mark on each of these. KeepMine ignores the marks, and UseSaved gives up what they name
+// (yield.go).
 
 // Part is a sentence about a disputed part of a list, with the values for its placeholders.
 type Part struct {
@@ -35,8 +35,8 @@ func (r *Rendering) disputesOf(q *Request, name string) []edit.Dispute {
 		return conflict.Disputes
 	}
 	disputes, isKnown := r.disputes[name]
-	if list := q.Edit.Changes[name].List; !isKnown && list != nil && !q.options.IsPartial {
-		disputes = list.Disputes(q.fields[name].Field, r.content.Lists[name].Items, q.Edit.Values[name])
+	if change := q.Edit.Changes[name]; !isKnown && change.List != nil && !q.options.IsPartial {
+		disputes = change.Disputes(q.fields[name].Field, r.content.Lists[name].Items, q.Edit.Values[name])
 		r.disputes[name] = disputes
 	}
 	return disputes
@@ -45,14 +45,21 @@ func (r *Rendering) disputesOf(q *Request, name string) []edit.Dispute {
 // fitting returns the disputes of a rejection, or nil unless all are about the rows of this request. A handler can return any rejection.
 func (q *Request) fitting(sent *sentField, disputes []edit.Dispute) []edit.Dispute {
 	list := q.Edit.Changes[sent.Name].List
-	if list == nil || list.ByID == nil || slices.ContainsFunc(disputes, func(d edit.Dispute) bool {
-		if d.Kind == edit.ChangedRow {
-			return d.Row < 0 || d.Row >= len(list.Removed)
-		}
-		return disputeTexts[d.Kind] == "" || d.Row < 0 || d.Row >= len(list.Rows) || (list.Rows[d.Row].Item == nil) != (d.Kind == edit.DoubledRow) ||
-			d.Kind == edit.ChangedCell && edit.FieldsOf(sent.Row).Named(d.Cell) == nil
-	}) {
+	if list == nil || list.ByID == nil {
 		return nil
+	}
+	for _, d := range disputes {
+		isSentRow := d.Row >= 0 && d.Row < len(list.Rows)
+		hasItem := isSentRow && list.Rows[d.Row].Item != nil
+		fits := map[edit.DisputeKind]bool{
+			edit.ChangedCell: hasItem && edit.FieldsOf(sent.Row).Named(d.Cell) != nil,
+			edit.RemovedRow:  hasItem,
+			edit.ChangedRow:  d.Row >= 0 && d.Row < len(list.Removed),
+			edit.DoubledRow:  isSentRow && !hasItem,
+		}
+		if !fits[d.Kind] {
+			return nil
+		}
 	}
 	return disputes
 }
@@ -84,7 +91,7 @@ func (q *Request) tokenToOverrule(sent *sentField, disputes []edit.Dispute, rend
 			row.IsGone, row.IsDisputed = true, true
 		case edit.ChangedRow:
 			row := &t.Rows[list.Removed[d.Row].Position]
-			row.Sum, row.IsDisputed = d.Found, true
+			row.Sum, row.IsDisputed = d.Found+row.Closed, true
 		case edit.DoubledRow:
 			t.IDs.Known, t.IDs.Doubled = append(t.IDs.Known, d.ID), append(t.IDs.Doubled, indexes[d.Row])
 		}
@@ -141,12 +148,12 @@ func (r *Rendering) conflictOfParts(q *Request, sent *sentField, disputes []edit
 	return []Conflict{{Field: sent.Name, Parts: parts, Token: r.form.write(sent.Name, mine)}}
 }
 
-// titleOfRow returns what the user has in the first line of text or select of a row, in parentheses after a space, or "".
+// titleOfRow returns the first words that the user has in a line of text or a select of a row, in parentheses after a space, or "".
 func (r *Rendering) titleOfRow(q *Request, sent *sentField, index int) string {
 	prefix := rowName(sent.Name, index) + "."
 	for _, c := range r.content.Controls {
 		cell, isInRow := strings.CutPrefix(c.Name, prefix)
-		if !isInRow || c.isSecret() || c.isButton() || c.isBox() || c.Kind == "hidden" || c.Kind == "textarea" {
+		if !isInRow || cell == sent.token.IDs.Name || c.isSecret() || c.isButton() || c.isBox() || c.Kind == "hidden" || c.Kind == "textarea" {
 			continue
 		}
 		if n := q.values[sent.Name].rows[index][cell]; n != nil && len(n.values) > 0 {
@@ -158,10 +165,9 @@ func (r *Rendering) titleOfRow(q *Request, sent *sentField, index int) string {
 				c.Value = c.Options[chosen].Label
 			}
 		}
-		if title := strings.TrimSpace(c.Value); title != "" {
-			return " (" + title + ")"
+		if strings.ContainsFunc(c.Value, unicode.IsLetter) {
+			return " (" + strings.TrimSpace(c.Value) + ")"
 		}
-		break
 	}
 	return ""
 }
@@ -177,114 +183,4 @@ func (r *Rendering) textOfPart(list *edit.Field, d edit.Dispute, translate func(
 		return textOf(edit.FieldsOf(list.Row).Named(d.Cell), row[d.Cell], false, translate)
 	}
 	return textOf(list, &node[Control]{rows: map[int]group[Control]{index: row}}, false, translate)
-}
-
-// hasDisputes reports whether a text is the token that a conflict of parts offers.
-func (f Form) hasDisputes(name, text string) bool {
-	t, isAuthentic := f.read(name, text)
-	return isAuthentic && t.IDs != nil && t.IDs.HasDisputes
-}
-
-// yield is a cell whose entry the user has given up, or a row that they had removed and that returns.
-type yield struct {
-	position int    // of the row in the token
-	index    int    // of the row in the form
-	cell     string // "" for a row
-}
-
-// yield gives up the disputed parts of a list. It removes rows from values.
-func (q *Request) yield(sent *sentField, values url.Values) {
-	marked, n := sent.token.seen, q.values[sent.Name]
-	sent.token.dropMarks()
-	sent.isAmended = true
-	indexes, indexOf := n.indexes(), map[int]int{} // by the position in the token
-	for i, position := range q.pairRows(sent.Name, sent.Field, &marked, n, indexes) {
-		index := indexes[i]
-		if position < 0 && slices.Contains(marked.IDs.Doubled, index) || position >= 0 && marked.Rows[position].IsGone && marked.Rows[position].IsDisputed {
-			q.yielded[rowName(sent.Name, index)] = true
-			delete(n.rows, index)
-		} else if position >= 0 {
-			indexOf[position] = index
-		}
-	}
-	maps.DeleteFunc(values, func(name string, _ []string) bool { return q.isYielded(sent.Name, name) })
-	q.options.Files = maps.Clone(q.options.Files)
-
-	next := 0 // the index after that of the last row
-	for position, row := range marked.Rows {
-		index, isSent := indexOf[position]
-		if isSent {
-			next = index + 1
-			for _, name := range slices.Sorted(maps.Keys(row.Cells)) {
-				if row.Cells[name].IsDisputed {
-					sent.yields, q.yielded[rowName(sent.Name, index)+"."+name] = append(sent.yields, yield{position, index, name}), true
-				}
-			}
-		} else if row.IsDisputed && !row.IsGone {
-			sent.token.Rows[position].IsSkipped = true // it stays, also if the form has no place for it
-			for q.yielded[rowName(sent.Name, next)] {
-				next++
-			}
-			if following, _ := slices.BinarySearch(indexes, next); following == len(indexes) || row.Index < indexes[following] {
-				next = max(next, row.Index) // the rows before it can return later
-			}
-			if n == nil || n.rows[next] == nil {
-				sent.yields, q.yielded[rowName(sent.Name, next)] = append(sent.yields, yield{position, next, ""}), true
-			}
-		}
-	}
-	for name := range q.options.Files {
-		if q.isYielded(sent.Name, name) {
-			delete(q.options.Files, name)
-		}
-	}
-}
-
-// isYielded reports whether a name is that of a row or a cell of a list that UseSaved has given up, or belongs to such a row.
-func (q *Request) isYielded(list, name string) bool {
-	rest, isInList := strings.CutPrefix(name, list+".")
-	index, _, _ := strings.Cut(rest, ".")
-	return isInList && (q.yielded[name] || q.yielded[list+"."+index])
-}
-
-// ChosenRows returns the sent rows of a list after UseSaved, in the order of their indexes. The receiver may be nil.
-func (q *Request) ChosenRows(list string, rows []form.ShownRow) []form.ShownRow {
-	if q == nil || q.fields[list] == nil {
-		return rows
-	}
-	sent := q.fields[list]
-	rows = slices.DeleteFunc(rows, func(row form.ShownRow) bool { return q.yielded[rowName(list, row.Index)] })
-	for _, y := range sent.yields {
-		if y.cell == "" {
-			rows = append(rows, form.ShownRow{Index: y.index, Position: y.position, Key: sent.token.Rows[y.position].Key})
-		}
-	}
-	slices.SortFunc(rows, func(a, b form.ShownRow) int { return cmp.Compare(a.Index, b.Index) })
-	return rows
-}
-
-// withYields returns a field with a token that says all that the request has said about it. What UseSaved has given up is described as this
-// rendering shows it, and again gets the names of these cells.
-func (r *Rendering) withYields(q *Request, sent *sentField, again *Again) *sentField {
-	if !sent.isAmended {
-		return sent
-	}
-	amended := *sent
-	amended.token.Rows = slices.Clone(sent.token.Rows)
-	for _, y := range sent.yields {
-		row := &amended.token.Rows[y.position]
-		switch now := r.fields[sent.Name].rowWith(row.ID); {
-		case y.cell == "" && now.Index != noRow:
-			*row = now
-		case y.cell != "":
-			again.Hidden = append(again.Hidden, Hidden{FieldYield, rowName(sent.Name, y.index) + "." + y.cell})
-			if now.Cells[y.cell] != nil {
-				cell := *now.Cells[y.cell]
-				row.Cells = maps.Clone(row.Cells)
-				cell.IsOwn, row.Cells[y.cell] = true, &cell
-			}
-		}
-	}
-	amended.text = q.form.write(sent.Name, amended.token)
-	return &amended
 }

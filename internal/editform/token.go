@@ -47,23 +47,23 @@ type Form struct {
 
 // seen is a field as a form has shown it.
 type seen struct {
-	Base      *edit.Base      `json:"b,omitempty"` // nil for a password, a button, or a file without ShowsFile
-	Untouched hashes          `json:"u,omitempty"` // of what a browser sends if the user leaves it alone
-	IsFixed   bool            `json:"f,omitempty"` // the user cannot change it
-	IsSecret  bool            `json:"p,omitempty"` // a password or a file, which is untouched whenever it is empty
+	Base      *edit.Base      `json:"b,omitempty"`    // nil for a password, a button, or a file without ShowsFile
+	Untouched hashes          `json:"u,omitempty"`    // of what a browser sends if the user leaves it alone
+	IsFixed   bool            `json:"f,omitempty"`    // the user cannot change it
+	IsSecret  bool            `json:"p,omitempty"`    // a password or a file, which is untouched whenever it is empty
 	ShowsFile bool            `json:"file,omitempty"` // a file input that was given the stored file
-	CanVanish bool            `json:"v,omitempty"` // a browser sends nothing if the user empties it
-	IsEcho    bool            `json:"e,omitempty"` // it is fixed, and shows what a request has sent in place of the stored value
-	Unoffered json.RawMessage `json:"k,omitempty"` // the elements of a slice for which the user has no box or option
-	Locked    []string        `json:"l,omitempty"` // the sorted values of the choices that are disabled
-	Rows      []seenRow       `json:"r,omitempty"` // of a list, one for each item
-	IsSaved   bool            `json:"s,omitempty"` // the rows are those of a submit, and have its keys
+	CanVanish bool            `json:"v,omitempty"`    // a browser sends nothing if the user empties it
+	IsEcho    bool            `json:"e,omitempty"`    // it is fixed, and shows what a request has sent in place of the stored value
+	Unoffered json.RawMessage `json:"k,omitempty"`    // the elements of a slice for which the user has no box or option
+	Locked    []string        `json:"l,omitempty"`    // the sorted values of the choices that are disabled
+	Rows      []seenRow       `json:"r,omitempty"`    // of a list, one for each item
+	IsSaved   bool            `json:"s,omitempty"`    // the rows are those of a submit, and have its keys
 
 	IDs *idList `json:"d,omitempty"` // nil unless it is a list that is merged by the ids of its rows
 
 	// Of a cell in such a list:
 	IsOwn      bool `json:"own,omitempty"` // its base comes from a save or a choice of the user, so it can be newer than any rendering
-	IsDisputed bool `json:"q,omitempty"` // UseSaved gives up its entry
+	IsDisputed bool `json:"q,omitempty"`   // UseSaved gives up its entry
 
 	lockedSums map[edit.Sum]bool // the values of Locked, once a request has needed them
 }
@@ -84,6 +84,7 @@ type seenRow struct {
 
 	// In a list with IDs:
 	ID         edit.Sum `json:"j,omitzero"`  // the sum of its id, or 0 if the form lacks that
+	Closed     edit.Sum `json:"z,omitzero"`  // what its closed fields add to Sum
 	IsGone     bool     `json:"g,omitempty"` // its item is removed, so it is stored as an added row
 	IsDisputed bool     `json:"q,omitempty"` // UseSaved drops it if it is gone, and otherwise takes back its removal
 }

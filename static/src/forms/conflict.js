@@ -6,6 +6,7 @@ import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { settledFieldsOf } from "./tracked.js";
 import { controlsOf, EDIT, tokenInputsOf } from "./controls.js";
+import { idNameOf } from "./list_cells.js";
 import { describeField, describeRow, describeValue } from "./summary.js";
 
 /** @import { TrackedField } from "./tracked.js" */
@@ -96,7 +97,7 @@ function messageOf({ form, name, newest, disputes, verdict }) {
 			...(i ? [" ", create("br", {})] : []),
 			...fill(translate("Someone else has saved “{label}” in row {row}: {value}"), {
 				label: describeField(form, cell),
-				row: describeRow(form, name, row),
+				row: describeRow(form, name, row, idNameOf(newest.token)),
 				value: quote(savedName),
 			}),
 		]);

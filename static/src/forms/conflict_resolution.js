@@ -85,6 +85,7 @@ function yieldDisputes(tracked, token) {
 		put(data) {
 			data.set(`_ls_choice:${name}`, "saved");
 			data.set(`_ls_mine:${name}`, token);
+			data.delete(TOKEN + name); // that of a long list is large
 		},
 		isWanted: () => tracked.verdict?.token === token,
 		finish(echo) {

@@ -32,15 +32,18 @@ export function describeValue(form, name) {
 }
 
 /**
- * Returns the number of a row in its list, and what its first line of text or select shows.
+ * Returns the number of a row in its list, and the first words in its lines of text and selects.
  * @param {Element} form
  * @param {string} list
  * @param {string} row its name
+ * @param {string} [idName] of the cell with its id
  */
-export function describeRow(form, list, row) {
+export function describeRow(form, list, row, idName) {
 	const rows = new Set(controlsOf(form, list).map((control) => rowOf(list, nameOf(control))));
-	const first = controlsOf(form, row).find(({ type }) => !/hidden|file|checkbox|radio|textarea/.test(type));
-	const title = first?.value && wordsOf(form, first)[0];
+	const isLine = (/** @type {any} */ { name, type, value }) =>
+		value && name !== `${row}.${idName}` && !/hidden|file|checkbox|radio|textarea/.test(type);
+	const texts = controlsOf(form, row).flatMap((control) => (isLine(control) ? wordsOf(form, control) : []));
+	const title = texts.find((text) => /\p{L}/u.test(text));
 	return [...rows].indexOf(row) + 1 + (title ? ` (${title})` : "");
 }
 

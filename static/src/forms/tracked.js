@@ -131,7 +131,7 @@ export class TrackedField {
 		const isOwnSave = this.#isOvertaken && !this.#isAhead && this.unanswered.has(newest.values);
 		this.#before = undefined;
 		// A click on Remove is about the rows that the user has seen, so it is an entry before its answer shows it.
-		const isCurrent = values === newest.values || (!mayBeOlder && this.disputes?.length === 0);
+		const isCurrent = values === newest.values || (!mayBeOlder && this.disputes?.length === 0 && this.#allowsEntries);
 		const showsNewest = isCurrent && !awaitsRemoval(this.form, this.name);
 		if (isOwnSave || (showsNewest && (isSetByPage || !mayBeOlder))) this.#takeNewest();
 		else if (this.#canFollow) this.token = newest.token;
@@ -181,14 +181,20 @@ export class TrackedField {
 	 * choices are disabled now. It cannot if that rendering locks an entry, or is older than an echo.
 	 */
 	get #canFollow() {
-		const { form, name, newest } = this;
+		const { form, newest } = this;
 		if (this.token === newest.token || this.#isOvertaken || newest === this.#beforeEcho) return false;
+		return !dom(form).hasAttribute(RESHAPED) && this.#allowsEntries;
+	}
+
+	/** Reports whether the newest rendering lets the user change each control that has an entry. */
+	get #allowsEntries() {
+		const { form, name, newest } = this;
 		const keyOf = (/** @type {any} */ control) => JSON.stringify([nameOf(control), isTick(control) && control.value]);
 		const open = new Set(
 			controlsOf(newest.form, name).flatMap((control) => (isLockedMember(control) ? [] : keyOf(control))),
 		);
 		const entries = controlsOf(form, name).filter(hasEntry);
-		return !dom(form).hasAttribute(RESHAPED) && entries.every((control) => open.has(keyOf(control)));
+		return entries.every((control) => open.has(keyOf(control)));
 	}
 
 	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */
