@@ -32,7 +32,7 @@
 // [Page.Flash]. If the page still shows a form for their record, [Form.Alert] has the quote.
 //
 // If two visitors change one field of a form for an actors.Edit, [Form.Conflicts] returns the stored value that the second one is shown.
-// [Form.KeepMine] and [Form.UseSaved] make their choice.
+// [Form.KeepMine] and [Form.UseSaved] make their choice. Rows that show ids merge by cell, and a choice concerns only the disputed ones.
 //
 // [Page.Goto] opens a dialog that has an address, and [Page.CloseDialog] closes it. The forms behind it keep their entries.
 //

@@ -14,7 +14,8 @@ import (
 
 const (
 	editAttr   = "data-ls-edit"
-	basePrefix = "_ls_base:" // of the name of the hidden input with a field's token
+	basePrefix = "_ls_base:"    // of the name of the hidden input with a field's token
+	fileAttr   = "data-ls-file" // of a file input that has a base: a mark of the stored files, a space and their names, or ""
 )
 
 // base is what the visitor's edit of one field is based on. The field is sent with its token, whatever the form's HTML has by then.
@@ -23,6 +24,15 @@ type base struct {
 	values url.Values // that the field's controls have if it is unchanged
 	passed []string   // stored values that are no conflict, because the visitor has saved or kept their own value in place of them
 	found  string     // the token of the value that the server has found at a conflict, or ""
+
+	// Of a list that is merged by ids. Its values are nil if the server has made the token for a choice.
+	shows        string    // the token of a later rendering that its unchanged cells show, or ""
+	isUnanswered bool      // a submit without an answer may have stored its added rows
+	isRefused    bool      // a refusal has reported a conflict
+	disputes     []dispute // that the form has found itself and shows
+	verdict      verdict
+	asked        string // the token of the last update about which the server was asked
+	echoes       int    // counts these requests and all verdicts, so that a late answer is ignored
 }
 
 // storedIn returns the part of a token that identifies the stored value.
@@ -63,11 +73,59 @@ func isSame(a, b url.Values) bool {
 	return maps.EqualFunc(a, b, func(a, b []string) bool { return slices.EqualFunc(a, b, isSameText) })
 }
 
-// defaultsOf returns what a form sends if it has no entries.
-func defaultsOf(form *html.Node) url.Values { return valuesOf(partsOf(form, nil, &formState{})) }
+// defaultsOf returns the values of a form without entries.
+func defaultsOf(form *html.Node) url.Values { return (&formState{}).values(form) }
 
-// values returns what the form sends with its entries.
-func (s *formState) values(form *html.Node) url.Values { return valuesOf(partsOf(form, nil, s)) }
+// values returns what the form sends with its entries. A file input stands for its stored files until the visitor chooses others.
+func (s *formState) values(form *html.Node) url.Values {
+	values := valuesOf(partsOf(form, nil, s))
+	for _, n := range controlsOf(form) {
+		if name := attr(n, "name"); has(n, fileAttr) && values.Get(name) == "" {
+			values.Set(name, attr(n, fileAttr))
+		}
+	}
+	return values
+}
+
+// sentWithoutEntries returns what a form sends if it has no entries.
+func sentWithoutEntries(form *html.Node) url.Values {
+	return valuesOf(partsOf(form, nil, &formState{}))
+}
+
+// isToken reports whether a request has a token of an edit field under a name.
+func isToken(name string) bool {
+	return strings.HasPrefix(name, basePrefix) || strings.HasPrefix(name, showsPrefix)
+}
+
+// setTokens gives a submit the tokens of the fields that the visitor has begun to edit.
+func (s *submit) setTokens(state *formState) {
+	for field, b := range state.bases {
+		if !s.values().Has(basePrefix + field) {
+			continue
+		}
+		s.set(basePrefix+field, b.token)
+		if b.merges() && b.isUnanswered {
+			s.set(showsPrefix+field, mayRepeat+b.shows)
+		} else if b.merges() {
+			s.set(showsPrefix+field, b.shows)
+		}
+	}
+}
+
+// repeatTokens gives a submit the tokens of an equal one that may be stored.
+func (s *submit) repeatTokens(earlier *submit) {
+	s.parts = slices.DeleteFunc(s.parts, func(p part) bool { return isToken(p.name) })
+	for _, p := range earlier.parts {
+		if isToken(p.name) {
+			s.parts = append(s.parts, p)
+		}
+	}
+}
+
+// newestBase returns the base of an edit that begins on the newest rendering.
+func (s *formState) newestBase(field string) *base {
+	return &base{token: tokensIn(s.newest)[field], values: only(defaultsOf(s.newest), field)}
+}
 
 // beginEdit holds the token of the field to which a control belongs, unless the visitor has begun to edit that field before.
 func (s *formState) beginEdit(form *html.Node, name string) {
@@ -81,7 +139,13 @@ func (s *formState) beginEdit(form *html.Node, name string) {
 // endEdit forgets the entries and the base of a field, so that it follows its HTML again.
 func (s *formState) endEdit(field string) {
 	delete(s.bases, field)
+	s.dropEntries(field)
+}
+
+// dropEntries forgets the entries and the chosen files of a field or a cell.
+func (s *formState) dropEntries(field string) {
 	maps.DeleteFunc(s.entries, func(name string, _ []string) bool { return belongsTo(name, field) })
+	maps.DeleteFunc(s.files, func(name string, _ []File) bool { return belongsTo(name, field) })
 }
 
 // noteRendering notes a rendering of an edit form that has only stored values. A field that the visitor has changed back follows it.
@@ -145,7 +209,7 @@ func (s *formState) takeBases(form *html.Node, sent url.Values, tokens map[strin
 			s.adoptSent(form, sent, field)
 		}
 		if b := s.bases[field]; b != nil && storedIn(b.token) == storedIn(old) { // otherwise an update has brought the value
-			s.bases[field] = &base{token: token, values: only(sent, field), passed: append(b.passed, storedIn(b.token))}
+			s.bases[field] = &base{token: token, values: only(sent, field), shows: b.shows, passed: append(b.passed, storedIn(b.token))}
 		}
 	}
 }

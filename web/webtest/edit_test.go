@@ -194,34 +194,6 @@ func TestE5_ConflictOfATransformedValueCanBeResolved(t *testing.T) {
 	})
 }
 
-func TestE5_ListOfRowsIsOneField(t *testing.T) {
-	for choice, want := range map[string][]string{"mine": {"111", "222", "333"}, "saved": {"999", "222"}} {
-		t.Run(choice, func(t *testing.T) {
-			inEachMode(t, func(s contactSite, page *webtest.Page, form *webtest.Form) {
-				if page.URL() == "/bare" {
-					s.t.Skip("adding a row needs Answer.Again")
-				}
-				form.Fill("name", "Mine").Press("Add a phone")
-				s.saveAsOther("phones.0.number", "999")
-				s.wantRefused(form.Fill("phones.2.number", "333"), map[string]string{"phones": "999; 222"})
-				if choice == "mine" {
-					form.KeepMine("phones")
-				} else {
-					form.UseSaved("phones")
-				}
-				s.wantSaved(form)
-				var got []string
-				for _, phone := range s.stored().Phones {
-					got = append(got, phone.Number)
-				}
-				if !slices.Equal(got, want) || s.stored().Name != "Mine" {
-					s.t.Errorf("%s has the phones %q, want Mine with %q", s.stored().Name, got, want)
-				}
-			})
-		})
-	}
-}
-
 func TestE5_ValueOfPageSubmitCanBeKept(t *testing.T) {
 	withContact(t, func(s contactSite) {
 		page := s.Visitor().Get("/bare")

@@ -63,7 +63,7 @@ func (s *Site) Handler() http.Handler { return *s.handler.Load() }
 func (s *Site) SetHandler(h http.Handler) { s.handler.Store(&h) }
 
 // Texts are what a page shows in a form by itself.
-var Texts = []string{unreachable, notUnderstood, notUpdated, doneBefore, savedByOther, keepMineLabel, useSavedLabel, emptyValue, tickedValue, untickedValue}
+var Texts = []string{unreachable, notUnderstood, notUpdated, doneBefore, savedByOther, cellSavedByOther, keepMineLabel, useSavedLabel, emptyValue, tickedValue, untickedValue}
 
 // ReportTo makes a page report its failures to another test.
 func (p *Page) ReportTo(t testing.TB) { p.t = t }

@@ -121,7 +121,8 @@ func (f *Form) enter(name string, values []string) *submit {
 	return s
 }
 
-// Attach chooses the files of the file field with a name. Without files it clears the field.
+// Attach chooses the files of the file field with a name. Without files it clears the field. In an edit form, a field that
+// was rendered with its stored file can then get a conflict: see [Form.Conflicts].
 func (f *Form) Attach(name string, files ...File) *Form {
 	p := f.page
 	p.t.Helper()
@@ -136,6 +137,11 @@ func (f *Form) Attach(name string, files ...File) *Form {
 		p.t.Fatalf("webtest: field %q of %s lacks the attribute multiple, so it cannot take %d files", name, f.css, len(files))
 	}
 	state := p.stateOf(form)
+	if len(files) == 0 {
+		delete(state.bases, name)
+	} else if has(fields[0], fileAttr) || isInRow(form, name) {
+		state.beginEdit(form, name)
+	}
 	state.files[name] = slices.Clone(files)
 	if p.client != nil {
 		state.clearError(form, name)

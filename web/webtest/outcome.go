@@ -27,10 +27,11 @@ type formState struct {
 
 	// While the page shows the form of an answer, rendered is the form of the last GET or update. Otherwise it is nil.
 	rendered *html.Node
-	reshaped bool // the form was rendered again, so updates do not replace it
+	reshaped bool // the form was rendered again or has kept a removed row, so updates do not replace it
 
-	bases  map[string]*base // of the fields of an edit form that the visitor has begun to edit
-	newest *html.Node       // the last rendering of an edit form from an update or after a conflict, or nil
+	bases   map[string]*base // of the fields of an edit form that the visitor has begun to edit
+	newest  *html.Node       // the last rendering of an edit form from an update or after a conflict, or nil
+	choices int              // how often the visitor has resolved a conflict
 }
 
 func newFormState() *formState {
@@ -107,6 +108,7 @@ func (p *Page) restoreErrors() {
 				showErrors(form, state.errors)
 			}
 			p.showConflicts(form, state)
+			p.askForDisputes(form, state)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(p.forms)) {
@@ -126,19 +128,22 @@ func (p *Page) keepForms(shown, fresh *html.Node) {
 		if form == nil {
 			continue
 		}
-		switch state := p.passState(old, form); {
+		state := p.passState(old, form)
+		if state != nil {
+			state.noteRendering(old, form)
+			state.reshaped = state.reshaped || state.losesEditedRow(old, form)
+		}
+		switch {
 		case state != nil && state.reshaped:
 			earlier := state.pristine(old)
-			state.noteRendering(old, form)
 			state.rendered = clone(form)
 			state.followUntouched(old, earlier)
 			takeContent(form, old)
 			continue
 		case state != nil:
 			earlier := hiddenValues(state.pristine(old))
-			state.noteRendering(old, form)
-			state.rendered = nil
 			rows := state.followItems(old, form)
+			state.rendered = nil
 			state.forgetReplacedHidden(form, renameAll(earlier, rows))
 		}
 		keepAlerts(old, form)

@@ -70,6 +70,9 @@ func (s *submit) start() (own *attempt, all []*attempt) {
 	earlier := s.findUnknown()
 	if earlier != nil && !s.counts {
 		s.isCorrection = earlier.mayBeStored && (earlier.isCorrection || !earlier.equals(s))
+		if earlier.mayBeStored && earlier.equals(s) {
+			s.repeatTokens(earlier)
+		}
 		s.mayBeStored, s.passed = earlier.mayBeStored, earlier.passed
 		s.set(keyField, earlier.values().Get(keyField))
 		all = append(all, p.sendAgain(earlier, s)...)
@@ -109,15 +112,17 @@ func (s *submit) findUnknown() (corrected *submit) {
 	return corrected
 }
 
-// equals reports whether two submits have the same form, address, values and files.
+// equals reports whether two submits have the same form, address, values and files. Their tokens can differ, unless the visitor has
+// resolved a conflict in between.
 func (s *submit) equals(other *submit) bool {
 	entries := func(parts []part) []part {
-		return slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.name == keyField })
+		return slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.name == keyField || isToken(p.name) })
 	}
 	isEqual := func(a, b part) bool {
 		return a.name == b.name && a.value == b.value && (a.file == nil || b.file == nil || bytes.Equal(a.file.Content, b.file.Content))
 	}
-	return s.form == other.form && s.action.String() == other.action.String() && slices.EqualFunc(entries(s.parts), entries(other.parts), isEqual)
+	return s.form == other.form && s.action.String() == other.action.String() && s.choices == other.choices &&
+		slices.EqualFunc(entries(s.parts), entries(other.parts), isEqual)
 }
 
 // waitsForQueue reports whether a submit that is not known is sent again with the others of its queue.
@@ -340,6 +345,10 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 	}
 	if form := a.formIn(p.doc); form != nil && a.status == accepted {
 		p.stateOf(form).takeBases(form, a.values(), d.Bases)
+	} else if form != nil && a.status == notKnown && a.mayBeStored {
+		for field, b := range p.stateOf(form).bases {
+			b.isUnanswered = b.isUnanswered || a.values().Has(showsPrefix+field)
+		}
 	}
 	a.release(a.status != notKnown, d.Bases)
 }

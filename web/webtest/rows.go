@@ -24,6 +24,7 @@ const goneRow = "gone:"
 // It returns those names.
 func (s *formState) followItems(shown, fresh *html.Node) rowNames {
 	rows := renameRows(shown, fresh)
+	s.followCells(shown, fresh, rows)
 	s.entries, s.files = renameAll(s.entries, rows), renameAll(s.files, rows)
 	return rows
 }

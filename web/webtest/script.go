@@ -302,7 +302,7 @@ func (a *attempt) reset(isCurrent bool) {
 
 // replacedIn returns the value that the HTML of a form has for each field in which the submit had another one.
 func (s *submit) replacedIn(form *html.Node) (replaced []string) {
-	sent, defaults := s.values(), defaultsOf(form)
+	sent, defaults := s.values(), sentWithoutEntries(form)
 	for _, n := range controlsOf(form) {
 		if name := attr(n, "name"); !isButton(n) && !isHidden(n) && !slices.Equal(sent[name], defaults[name]) {
 			replaced = append(replaced, strings.Join(defaults[name], ""))
@@ -388,6 +388,7 @@ func (s *submit) showForm(page string) bool {
 		if s.purpose == rerendering {
 			keepAlerts(form, fresh)
 		}
+		s.readEcho(fresh, state)
 		removeConflicts(fresh) // the client shows its own
 		replace(form, fresh)
 		state.followUntouched(fresh, s.rendered)

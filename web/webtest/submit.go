@@ -51,6 +51,7 @@ type submit struct {
 	isAutomatic bool // views.FormAutosaves has made it, so no flash and no other page follows
 
 	rendered *html.Node // the form as its last GET or update had rendered it
+	choices  int        // as in formState
 
 	mayBeStored  bool // a request with its key got no answer
 	isUnreached  bool // its last attempt got no answer at all
@@ -118,11 +119,8 @@ func (p *Page) newSubmit(form, submitter *html.Node) *submit {
 		s.closesModal = isInModal(form) && has(form, closesAttr)
 		s.header, s.scope, s.waits, s.counts = p.clientHeader(form), scopeAround(form), true, has(form, eachClickAttr)
 		s.rendered = clone(state.pristine(form))
-		for field, b := range state.bases {
-			if s.values().Has(basePrefix + field) {
-				s.set(basePrefix+field, b.token)
-			}
-		}
+		s.choices = state.choices
+		s.setTokens(state)
 		s.beside, s.origin = formsIn(p.doc), s.form.String()+" "+action.String()
 		if submitter != nil {
 			s.origin += " " + attr(submitter, "name") + "=" + attr(submitter, "value")
