@@ -418,6 +418,18 @@ func TestE5_CorrectedRowIsNotAddedTwiceAfterALostAnswer(t *testing.T) {
 	})
 }
 
+func TestE3_OwnRowStaysIfItsUpdateComesLate(t *testing.T) {
+	inModes(t, "", withScript[:1], func(s invoiceSite, open func() *webtest.Page) {
+		page := open()
+		page.Freeze()
+		form := page.Form("form")
+		s.wantLines(do(form, addJam), "Tea:2 Milk:1 Jam:4")
+		s.wantLines(do(form, "lines.1.count=8"), "Tea:2 Milk:8 Jam:4")
+		page.Thaw()
+		page.Equal()
+	})
+}
+
 func TestE5_DraftKeepsTheBasesOfItsCells(t *testing.T) {
 	inModes(t, "", withScript[1:], func(s invoiceSite, open func() *webtest.Page) {
 		page, routes := open(), s.Handler()

@@ -96,8 +96,8 @@ func (p *Page) returnDrafts() {
 			}
 			d.state.followItems(d.state.shown, form)
 			forgetAbsent(form, d.state)
-			for field, b := range d.state.bases {
-				b.shows, b.verdict = tokensIn(form)[field], verdict{} // a verdict can be about rows that have not returned
+			for _, b := range d.state.bases {
+				b.verdict = verdict{} // it can be about rows that have not returned
 			}
 			d.state.shown, p.forms[p.idOf(form)] = form, d.state
 			placed := slices.Concat(slices.Collect(maps.Values(d.state.entries))...)

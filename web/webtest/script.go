@@ -257,7 +257,9 @@ func (p *Page) dropFlash(r reply) {
 // its entries, because its HTML has the values from before the submit. isCurrent reports whether the page shows the commit.
 func (a *attempt) reset(isCurrent bool) {
 	var replaced []string
+	hasOwnRows := false // which no rendering of the page has yet
 	a.change(func(form *html.Node, state *formState) {
+		hasOwnRows = !a.followed && !isCurrent && state.reshaped && has(form, editAttr)
 		if !a.followed && !isInComponent(form) {
 			replaced = a.replacedIn(form)
 			if state.rendered != nil {
@@ -267,7 +269,7 @@ func (a *attempt) reset(isCurrent bool) {
 	})
 	var fresh *html.Node
 	isLate := false
-	if len(replaced) > 0 {
+	if len(replaced) > 0 || hasOwnRows {
 		fresh, isLate = a.loadForm()
 	}
 	a.change(func(form *html.Node, state *formState) {
