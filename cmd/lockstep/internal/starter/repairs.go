@@ -86,4 +86,9 @@ var repairs = []Repair{
 		Text:  "A SQLite column of the type STRING or UUID stored 1234 for the text 01234, which is now refused. Stored rows keep their numbers.",
 		Files: []string{"internal/table/affinity.go", "internal/table/rows.go"},
 	},
+	{
+		Text: "A file that a colleague attached while a dialog was open could be replaced and deleted without a question.\n" +
+			"If you have your own copy of ui.FileField, give its views.Field the stored file in place of nil.",
+		Files: []string{"internal/table/files.go", "internal/ui/file.templ"},
+	},
 }

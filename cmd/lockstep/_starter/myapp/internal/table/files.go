@@ -58,13 +58,12 @@ func (l *layout[T]) fileColumns() []column {
 	return slices.DeleteFunc(l.written(), func(c column) bool { return !c.isFile() })
 }
 
-// FileEdit is what ui.FileField sends beside a file. A replaced file is gone, so Apply must know that the user has seen it. Each field
-// for a file has such a field, whose name in JSON ends with _edit:
+// FileEdit is what ui.FileField sends beside a file. Each field for a file has such a field, whose name in JSON ends with _edit:
 //
 //	Scan     actors.File    `json:"scan" db:"scan"`
 //	ScanEdit table.FileEdit `json:"scan_edit" db:"-"`
 type FileEdit struct {
-	Seen   string `json:"seen"`   // the digest of the file that the form has shown
+	Seen   string `json:"seen"`   // unused, but a dialog of an earlier build sends it, and would be refused without this field
 	Remove string `json:"remove"` // the digest of the file for which the user has checked the box
 }
 
@@ -87,7 +86,8 @@ func (l *layout[T]) checkFileEdits() error {
 	return nil
 }
 
-// applyFileEdits removes the files whose boxes are checked. It refuses to remove or replace a file that the user has not seen.
+// applyFileEdits removes the files whose boxes are checked. It refuses to remove another file than the one beside which the user has
+// checked the box. A chosen file wins over the box, and Merge finds its conflict.
 func (l *layout[T]) applyFileEdits(edit actors.Edit[T], row *T) error {
 	var problems actors.Problems
 	sent := edit.Value()
@@ -97,16 +97,13 @@ func (l *layout[T]) applyFileEdits(edit actors.Edit[T], row *T) error {
 			continue
 		}
 		field.in(row).Set(field.in(&sent)) // it is not stored, so Merge must find no conflict in it
-		old, fileEdit := c.file(row), field.in(row).Interface().(FileEdit)
-		isSeen := true
-		if edit.Changed(c.name) {
-			isSeen = fileEdit.Seen == old.Digest
-		} else if fileEdit.Remove != "" {
-			isSeen = fileEdit.Remove == old.Digest
-			c.in(row).SetZero()
+		stored, digest := c.file(row), field.in(row).Interface().(FileEdit).Remove
+		if digest == "" || edit.Changed(c.name) {
+			continue
 		}
-		problems.Check(c.name, isSeen || old.Key == "", "conflict",
-			"Someone else has attached “"+old.Name+"” in the meantime. Look at it before you save again.")
+		problems.Check(c.name, digest == stored.Digest || stored.Key == "", "conflict",
+			"Someone else has attached “"+stored.Name+"” in the meantime. Look at it before you save again.")
+		c.in(row).SetZero()
 	}
 	return problems.Err()
 }
