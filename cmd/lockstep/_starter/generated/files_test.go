@@ -86,29 +86,50 @@ func TestNewFileWinsOverTheBoxThatRemovesTheOldOne(t *testing.T) {
 	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nnew")
 }
 
-func TestSaveDropsNoFileThatItsUserHasNotSeen(t *testing.T) {
+func TestChosenFileReplacesThatOfAColleagueOnlyAfterAQuestion(t *testing.T) {
 	t.Parallel()
 	s, ada, ben := siteWithMill(t)
-	replacing := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("hers"))
-	draft := s.attachPDF(ben, "draft")
-	removing := ada.Load(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", draft.Digest)
-	replacingDraft := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("last"))
-	live := ada.Get(editOfFirstImprint)
-	live.Form("dialog form").Fill("pdf_edit.remove", draft.Digest)
+	yielding := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("unwanted")).Fill("subject", "Hers")
+	keeping := ada.Load(editOfFirstImprint).Form("dialog form").Attach("pdf", pdfNamed("hers"))
 	s.attachPDF(ben, "signed")
+	for _, form := range []*webtest.Form{yielding, keeping} {
+		form.Press("Save")
+		want(t, "conflict", form.Conflicts()["pdf"], "signed.pdf")
+	}
+	yielding.UseSaved("pdf").Press("Save")
+	want(t, "her subject", s.count(`imprints WHERE subject = 'Hers'`), 1)
+	want(t, "with the saved value", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nsigned")
+	keeping.KeepMine("pdf").Press("Save")
+	want(t, "with her value", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nhers")
+}
+
+func TestOpenDialogShowsTheConflictOfAChosenFileAtOnce(t *testing.T) {
+	t.Parallel()
+	s, ada, ben := siteWithMill(t)
+	page := ada.Get(editOfFirstImprint)
+	form := page.Form("dialog form").Attach("pdf", pdfNamed("hers"))
+	s.attachPDF(ben, "signed")
+	page.WaitText("dialog .file span", "signed.pdf")
+	want(t, "conflict", form.Conflicts()["pdf"], "signed.pdf")
+	form.Press("Save")
+	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nsigned")
+}
+
+func TestBoxRemovesOnlyTheFileBesideWhichItWasChecked(t *testing.T) {
+	t.Parallel()
+	s, ada, ben := siteWithMill(t)
+	draft := s.attachPDF(ben, "draft")
+	stale, live := ada.Load(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", draft.Digest), ada.Get(editOfFirstImprint)
+	live.Form("dialog form").Fill("pdf_edit.remove", draft.Digest)
+	signed := s.attachPDF(ben, "signed")
 	live.WaitText("dialog .file span", "signed.pdf")
 	live.Form("dialog form").Press("Save")
-
-	for _, form := range []*webtest.Form{removing, replacing, replacingDraft} {
-		form.Press("Save")
-		want(t, "error", form.Errors()["pdf"], "Someone else has attached “signed.pdf” in the meantime. Look at it before you save again.")
-	}
+	stale.Press("Save")
+	want(t, "error", stale.Errors()["pdf"], "Someone else has attached “signed.pdf” in the meantime. Look at it before you save again.")
 	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nsigned")
-	replacing.Press("Save")
-	want(t, "after she has seen it", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nhers")
-	replacingDraft.Press("Save")
-	replacingDraft.Press("Save")
-	want(t, "after she has seen the next one", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nlast")
+
+	stale.Fill("pdf_edit.remove", signed.Digest).Press("Save")
+	s.waitForDeletion(signed)
 }
 
 func TestRequiredFileCannotBeRemoved(t *testing.T) {

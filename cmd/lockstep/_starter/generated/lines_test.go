@@ -85,8 +85,49 @@ func TestEditOfALineMergesWithThatOfAnotherField(t *testing.T) {
 	want(t, "subject", s.count(`imprints WHERE subject = 'Merged'`), 1)
 
 	stale.Fill("lines.1.quantity", "6").Press("Save")
-	want(t, "conflicts", len(stale.Conflicts()), 1)
-	want(t, "stored", s.storedLines("m01"), "a:tea:4 b:jam:2")
+	want(t, "stored", s.storedLines("m01"), "a:tea:4 b:jam:6")
+}
+
+// addLine adds a line of tea in the dialog of a page.
+func addLine(page *webtest.Page, quantity string) *webtest.Form {
+	form := page.Form("dialog form")
+	form.Press("Add line")
+	line := strings.TrimSuffix(page.Find(`.line:last-of-type > [name$=".id"]`)[0].Attr("name"), "id")
+	return form.Fill(line+"service_id", "tea").Fill(line+"quantity", quantity).Fill(line+"price", "1")
+}
+
+func TestAddedLineKeepsTheLinesOfAColleague(t *testing.T) {
+	t.Parallel()
+	s, ada, ben := siteWithLines(t)
+	hers := addLine(ada.Load(editOfFirstImprint), "8")
+	addLine(ben.Load(editOfFirstImprint), "9").Fill("lines.1.quantity", "7").Press("Save")
+	hers.Press("Save")
+	want(t, "stored", s.storedLines("m01"), "a:tea:1 b:jam:7 new:tea:9 new:tea:8")
+}
+
+func TestFirstLineCanBeAddedAfterThatOfAColleague(t *testing.T) {
+	t.Parallel()
+	s, ada, ben := siteWithMill(t)
+	hers := ada.Load(editOfFirstImprint)
+	addLine(ben.Load(editOfFirstImprint), "9").Press("Save")
+	addLine(hers, "8").Press("Save")
+	want(t, "stored", s.storedLines("m01"), "new:tea:9 new:tea:8")
+}
+
+func TestAnswerToAConflictOfLinesConcernsOnlyTheDisputedCell(t *testing.T) {
+	t.Parallel()
+	for stored, answer := range map[string]func(*webtest.Form, string) *webtest.Form{
+		"a:tea:3 b:tea:5": (*webtest.Form).KeepMine,
+		"a:tea:7 b:tea:5": (*webtest.Form).UseSaved,
+	} {
+		s, ada, ben := siteWithLines(t)
+		hers := ada.Load(editOfFirstImprint).Form("dialog form").Fill("lines.0.quantity", "3").Fill("lines.1.quantity", "5")
+		ben.Load(editOfFirstImprint).Form("dialog form").Fill("lines.0.quantity", "7").Fill("lines.1.service_id", "tea").Press("Save")
+		hers.Press("Save")
+		want(t, "conflict", hers.Conflicts()["lines"], "Someone else has saved “Quantity” in row 1 (Tea): 7")
+		answer(hers, "lines").Press("Save")
+		want(t, "stored", s.storedLines("m01"), stored)
+	}
 }
 
 func TestOldLineThatBreaksACheckDoesNotBlockOtherFields(t *testing.T) {
