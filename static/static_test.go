@@ -152,8 +152,8 @@ func TestModulesWorkUnderAStrictContentSecurityPolicy(t *testing.T) {
 
 // The limit reveals an accident, such as a bundled library. Raise it if the client has grown for a reason, and never shorten
 // code for it.
-func TestClientStaysBelow100KBWithGzip(t *testing.T) {
-	const limit = 100_000
+func TestClientStaysBelow105KBWithGzip(t *testing.T) {
+	const limit = 105_000
 	response, body := request(t, static.Handler(), http.MethodGet, current(static.Entry), "Accept-Encoding", "gzip")
 	t.Logf("%s has %d bytes with gzip, and %d without", static.Entry, len(body), len(decompress(t, body)))
 	if response.StatusCode != http.StatusOK || len(body) > limit {

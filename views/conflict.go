@@ -1,6 +1,7 @@
 package views
 
 import (
+	"encoding/json"
 	"html"
 	"slices"
 	"strings"
@@ -67,6 +68,18 @@ func (e editForm) conflictPlaces(content []byte) map[string]int {
 	return places
 }
 
+// partsAttribute returns the attribute that names the disputed cells and rows of a list in JSON, or "" for a conflict of a whole field.
+func partsAttribute(parts []editform.Part) string {
+	names := []string{}
+	for _, p := range parts {
+		if p.Name != "" {
+			names = append(names, p.Name)
+		}
+	}
+	document, _ := json.Marshal(names) // they are strings
+	return flag(` data-ls-parts="`+html.EscapeString(string(document))+`"`, len(parts) > 0)
+}
+
 func (e editForm) conflictElement(c editform.Conflict) string {
 	say := func(text string) string { return html.EscapeString(e.frame.page.translate(text)) }
 	choice := func(value, text string) string {
@@ -82,7 +95,7 @@ func (e editForm) conflictElement(c editform.Conflict) string {
 	for _, p := range parts {
 		sentences = append(sentences, texts.Fill(say(p.Text), "{label}", escape(p.Label), "{row}", escape(p.Row), "{value}", `<q>`+escape(p.Stored)+`</q>`))
 	}
-	return `<span data-ls-conflict="` + html.EscapeString(c.Field) + `" role="group"` + flag(" data-ls-parts", len(c.Parts) > 0) + `><span>` +
+	return `<span data-ls-conflict="` + html.EscapeString(c.Field) + `" role="group"` + partsAttribute(c.Parts) + `><span>` +
 		strings.Join(sentences, " <br>") +
 		`</span>` + choice(editform.KeepMine, textKeepMine) + choice(editform.UseSaved, textUseSaved) +
 		hiddenInputs([]editform.Hidden{{Name: editform.FieldMine + c.Field, Value: c.Token}}) + `</span>`

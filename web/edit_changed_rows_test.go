@@ -189,6 +189,6 @@ func TestE5_RowOfASubmitThatIsStoredIsNotAddedAgainAfterBack(t *testing.T) {
 		return err
 	}, s.answer)
 	tab := s.open().press("add:loans").set("loans.1.title", "D").submit(303)
-	tab.set("loans.1.title", "Corrected").submit(409).submit(422, "Row 2 (Corrected) may be saved already")
+	tab.set("loans.1.title", "Corrected").submit(422, "already sent").submit(422, "Row 2 (Corrected) may be saved already")
 	s.want(withLoans(loanA, loanD))
 }

@@ -19,6 +19,7 @@ import (
 // Part is a sentence about a disputed part of a list, with the values for its placeholders.
 type Part struct {
 	Text               string // in English
+	Name               string // of its cell or row in the form, or ""
 	Label, Row, Stored string // for {label}, {row} and {value}
 }
 
@@ -133,6 +134,7 @@ func (r *Rendering) conflictOfParts(q *Request, sent *sentField, disputes []edit
 	for _, d := range disputes {
 		part := Part{Text: disputeTexts[d.Kind]}
 		if d.Kind != edit.ChangedRow {
+			part.Name = strings.TrimSuffix(rowName(sent.Name, indexes[d.Row])+"."+d.Cell, ".")
 			part.Row = strconv.Itoa(slices.Index(rendered, indexes[d.Row])+1) + r.titleOfRow(q, sent, indexes[d.Row])
 		}
 		if d.Kind == edit.ChangedCell {

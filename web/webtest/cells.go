@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"golang.org/x/net/html"
 )
@@ -155,7 +156,7 @@ func (s *formState) describeDisputes(form *html.Node, list string) string {
 			open = slices.Delete(open, i, i+1)
 			sentences = append(sentences, strings.NewReplacer(
 				"{label}", html.EscapeString(describeField(form, name)),
-				"{row}", strconv.Itoa(slices.Index(rows, d.row)+1)+html.EscapeString(s.titleOf(form, d.row)),
+				"{row}", strconv.Itoa(slices.Index(rows, d.row)+1)+html.EscapeString(s.titleOf(form, d.row, idMark.FindStringSubmatch(s.bases[list].token)[1])),
 				"{value}", quoteValue(describeValue(s.newest, d.savedRow+"."+d.cell)),
 			).Replace(cellSavedByOther))
 		}
@@ -172,20 +173,23 @@ func describeField(form *html.Node, name string) string {
 	return cmp.Or(attr(visible[0], "aria-label"), labelText(form, visible[0]), name)
 }
 
-// titleOf returns what the first line of text or select of a row shows, in parentheses after a space, or "".
-func (s *formState) titleOf(form *html.Node, row string) string {
+// titleOf returns the first words in the lines of text and selects of a row, in parentheses after a space, or "".
+func (s *formState) titleOf(form *html.Node, row, idName string) string {
+	values := s.values(form)
 	for _, n := range controlsOf(form) {
 		if !belongsTo(attr(n, "name"), row) || isButton(n) || isTick(n) || slices.Contains([]string{"hidden", "file", "textarea"}, typeOf(n)) {
 			continue
 		}
-		title := strings.TrimSpace(s.values(form).Get(attr(n, "name")))
-		if title == "" {
-			break
+		title := strings.TrimSpace(values.Get(attr(n, "name")))
+		if title == "" || attr(n, "name") == row+"."+idName {
+			continue
 		}
 		if i := slices.Index(choicesOf(n), title); i >= 0 && typeOf(n) == "select" {
 			title = cmp.Or(attr(optionsOf(n)[i], "label"), visibleText(optionsOf(n)[i]))
 		}
-		return " (" + title + ")"
+		if strings.ContainsFunc(title, unicode.IsLetter) {
+			return " (" + title + ")"
+		}
 	}
 	return ""
 }

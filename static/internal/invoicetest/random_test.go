@@ -7,28 +7,39 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
+	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 func TestE1_RandomSavesChangeOnlyWhatTheirUserHasTouchedInABrowser(t *testing.T) {
 	windows := map[string]fixture.Window{"a": prepare(fixture.InChromium(t)), "b": prepare(fixture.InChromium(t))}
 	sites := []*site{newSite(t, "").listen(), newSite(t, "data-ls-merge").listen()}
-	playRounds(t, seedtest.Rounds(t, 4, 60), func(seed uint64) (*site, func(user, path string) editor) {
-		s := sites[seed%2]
-		return s, func(user, path string) editor { return s.openInBrowser(windows[user], user, path) }
+	playRounds(t, seedtest.Rounds(t, 6, 100), func(r *round, seed uint64) {
+		r.site = sites[seed%2]
+		r.play(func(user, path string) editor { return r.site.openInBrowser(windows[user], user, path) })
 	})
 }
 
-// playRounds lets two users work at random. begin returns the site of a round, and a function that opens its form.
-func playRounds(t *testing.T, rounds uint64, begin func(seed uint64) (*site, func(user, path string) editor)) {
+func TestE1_RandomSavesChangeOnlyWhatTheirUserHasTouched(t *testing.T) {
+	playRounds(t, seedtest.Rounds(t, 40, 1000), func(r *round, _ uint64) {
+		synctest.Test(t, func(t *testing.T) {
+			r.site = newSite(t, "")
+			served := webtest.Serve(t, r.site.live, r.site.handler)
+			r.play(func(user, path string) editor { return r.site.openInImitation(served, user, path) })
+		})
+	})
+}
+
+// playRounds lets two users work at random. play gives a round its site, and plays it.
+func playRounds(t *testing.T, rounds uint64, play func(r *round, seed uint64)) {
 	first, counts := seedtest.Seed(t), map[string]int{}
 	for seed := first; seed < first+rounds; seed++ {
-		s, open := begin(seed)
-		r := &round{site: s, random: rand.New(rand.NewPCG(seed, 0)), ledger: newLedger("a", "b"), counts: counts}
-		if r.play(open); len(r.faults) > 0 {
+		r := &round{random: rand.New(rand.NewPCG(seed, 0)), ledger: newLedger("a", "b"), counts: counts}
+		if play(r, seed); len(r.faults) > 0 {
 			t.Errorf("seed %d:\n%s\n%s", seed, strings.Join(r.steps, "\n"), strings.Join(r.faults, "\n"))
 		}
 	}

@@ -21,6 +21,7 @@ import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values
  * @property {string[]} [sent] the values that it has sent, as sent.js keeps them
  * @property {boolean} [awaitsSave] the user has changed it in a form that saves while they type, and that save has not
  *   ended. Its rendered value is an entry too, because an update can bring an earlier save.
+ * @property {boolean} [awaitsFile] the user is choosing a file for it, or has to choose that of a draft again
  * @property {string | null} [hint] its own attribute autocomplete, while the client has replaced that
  * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
  */
@@ -76,6 +77,7 @@ export function discardEntry(field) {
 	notes.outdated = undefined;
 	notes.early = undefined;
 	notes.awaitsSave = false;
+	notes.awaitsFile = false;
 	if (field.type === "hidden") discardHidden(field);
 	else if (field.type === "file") field.value = "";
 	else {
@@ -128,8 +130,13 @@ function onReset(form) {
 	for (const element of all(form, ENTRIES)) {
 		const notes = byElement.get(element);
 		if (notes?.state === "typed") notes.state = "untouched";
-		if (notes) notes.awaitsSave = false;
+		if (notes) Object.assign(notes, { awaitsSave: false, awaitsFile: false });
 	}
+}
+
+/** A click opens the dialog of a file input, and change or cancel ends it. @param {Event} event */
+function onFileDialog({ target, type }) {
+	if (target instanceof HTMLInputElement && target.type === "file") notesOf(target).awaitsFile = type === "click";
 }
 
 /** Follows what the user does with fields and editors. Called once. */
@@ -138,6 +145,7 @@ export function watchNotes() {
 	for (const [type, handle] of Object.entries(handlers)) {
 		addEventListener(type, ({ target }) => target instanceof Element && handle(target), true);
 	}
+	for (const type of ["click", "change", "cancel"]) addEventListener(type, onFileDialog, true);
 	new MutationObserver(onTypeChanges).observe(document, {
 		subtree: true,
 		attributeFilter: ["type"],

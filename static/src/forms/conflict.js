@@ -44,7 +44,8 @@ export function copyConflicts(form, fresh) {
 /** Adds a view, or shows the newest value in it. Its buttons stay, because one can have the focus. @param {TrackedField} tracked @param {HTMLElement} [view] */
 function draw(tracked, view) {
 	const { form, name } = tracked;
-	const fresh = createView(name, describeField(form, name), messageOf(tracked));
+	const label = describeField(form, name);
+	const fresh = createView(name, label, messageOf(tracked, label));
 	const message = /** @type {Element} */ (fresh.firstElementChild);
 	if (!view) anchorOf(form, name)?.after(fresh);
 	else if (isServers(view)) view.replaceWith(fresh);
@@ -61,7 +62,7 @@ function remove({ form, name }, view) {
 }
 
 /** Focuses a field, or its widget, or else the form's next control. @param {HTMLFormElement} form @param {string} name */
-function focusField(form, name) {
+export function focusField(form, name) {
 	const controls = controlsOf(form, name);
 	const around = controls[0]?.closest("[data-ls-whole]") ?? controls[0]?.parentElement ?? form;
 	const others = dom(around).querySelectorAll("input,select,textarea,button,[contenteditable],[tabindex]");
@@ -86,17 +87,22 @@ function anchorOf(form, name) {
 	return wrappers.find((wrapper) => wrapper && wrapper !== form && dom(form).contains(wrapper)) ?? last;
 }
 
-/** Returns what a conflict says. @param {TrackedField} tracked @returns {(Node | string)[]} */
-function messageOf({ form, name, newest, disputes, verdict }) {
+/** Returns what a conflict says. @param {TrackedField} tracked @param {string} list its label @returns {(Node | string)[]} */
+function messageOf({ form, name, newest, disputes, verdict }, list) {
 	const quote = (/** @type {string} */ saved) => {
 		const value = describeValue(newest.form, saved);
 		return value ? create("q", {}, value) : translate("(empty)");
+	};
+	const labelOf = (/** @type {string} */ cell, /** @type {string} */ row) => {
+		const label = describeField(form, cell);
+		// A cell without a label of its own gets the legend of its list.
+		return label === cell || label === list ? cell.slice(row.length + 1) : label;
 	};
 	if (disputes?.length) {
 		return disputes.flatMap(({ row, name: cell, savedName }, i) => [
 			...(i ? [" ", create("br", {})] : []),
 			...fill(translate("Someone else has saved “{label}” in row {row}: {value}"), {
-				label: describeField(form, cell),
+				label: labelOf(cell, row),
 				row: describeRow(form, name, row, idNameOf(newest.token)),
 				value: quote(savedName),
 			}),

@@ -4,17 +4,18 @@ import { entered, isField, isTick, nameOf, SHOWN, STORED_FILE } from "../fields/
 import { groupBy } from "../fields/identity.js";
 import { discardEntry, hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
+import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden_rendered.js";
 import { attribute } from "../page/html.js";
 import { rebuildWholes } from "../updates/whole.js";
-import { showConflicts } from "./conflict.js";
+import { CONFLICT, focusField, showConflicts } from "./conflict.js";
 import { TOKEN, controlsOf, storedOf, textsOf, tokenInputsOf } from "./controls.js";
 import { idNameOf } from "./list_cells.js";
 import { overlay, parseShown } from "./overlay.js";
-import { awaitsRows, replaceField } from "./rerender_queue.js";
+import { awaitsRows, isYielding, replaceField } from "./rerender_queue.js";
 
 /** @import { TrackedField } from "./tracked.js" */
 /** @import { Rendering } from "./controls.js" */
@@ -31,7 +32,7 @@ export function keepMine(tracked) {
 		if (chosen) chosen.checked = true; // the new default of another radio button has unchecked it
 	}
 	tracked.resolve(disputes?.length ? undefined : verdict?.token);
-	finish(form, [name]);
+	finish(tracked, disputes?.length ? disputes.map((cell) => cell.name) : verdict?.names);
 }
 
 /**
@@ -54,11 +55,11 @@ export function useSaved(tracked) {
 		for (const cell of disputes) takeValues(form, cell.name, newest.form, cell.savedName);
 		tracked.resolve();
 		return finish(
-			form,
+			tracked,
 			disputes.map((cell) => cell.name),
 		);
 	}
-	if (verdict) return yieldDisputes(tracked, verdict.token);
+	if (verdict?.message) return yieldDisputes(tracked, verdict.token);
 	if (rowsAndOptionsOf(form, name) === rowsAndOptionsOf(newest.form, name) && !awaitsRows(form, name))
 		return takeSaved(tracked, newest);
 	replaceField(form, {
@@ -74,14 +75,17 @@ export function useSaved(tracked) {
 function takeSaved(tracked, saved) {
 	tracked.expectChange();
 	takeValues(tracked.form, tracked.name, saved.form);
-	finish(tracked.form, [tracked.name]);
+	finish(tracked);
 }
 
 /** Has the server render a list without the disputed changes. @param {TrackedField} tracked @param {string} token of its verdict */
 function yieldDisputes(tracked, token) {
 	const { form, name } = tracked;
+	if (isYielding(form, name)) return;
+	const clicked = snapshotOf(form);
 	replaceField(form, {
 		name,
+		keepsRows: true,
 		put(data) {
 			data.set(`_ls_choice:${name}`, "saved");
 			data.set(`_ls_mine:${name}`, token);
@@ -92,19 +96,24 @@ function yieldDisputes(tracked, token) {
 			const next = tokenInputsOf(echo).get(name)?.value ?? "";
 			const yielded = all(echo, "[name=_ls_yield]").map(({ value }) => value);
 			const names = idNameOf(next) ? yielded : [name]; // a server of release 0.6 has given up the whole list
-			for (const cell of names) takeValues(form, cell, echo);
+			const isTypedSince = (/** @type {string} */ cell) =>
+				cell !== name && controlsOf(form, cell).some((control) => isField(control) && isChangedSince(control, clicked));
+			for (const cell of names) if (!isTypedSince(cell)) takeValues(form, cell, echo);
 			tracked.resolve(next);
-			finish(form, names[0] ? names : [name]);
+			finish(tracked, names);
 		},
 	});
 }
 
 /**
  * Ends a conflict, and notifies the application's widgets and its autosave as if the user had entered the values.
- * @param {HTMLFormElement} form
- * @param {string[]} names of its field or of its cells
+ * @param {TrackedField} tracked
+ * @param {string[]} [parts] the names of its disputed cells and rows
  */
-function finish(form, names) {
+function finish({ form, name: field }, parts = []) {
+	const shown = parts.filter((part) => controlsOf(form, part)[0]);
+	const names = shown[0] ? shown : [field];
+	if (shown[0] && dom(document.activeElement)?.closest(CONFLICT)) focusField(form, shown[0]);
 	showConflicts(form);
 	for (const name of names) {
 		const controls = controlsOf(form, name);

@@ -2,7 +2,7 @@
 // docs/internals/protocol.md describes the tokens.
 
 import { entered, fieldsOf, isField, isTick, nameOf, STORED_FILE } from "../fields/fields.js";
-import { hasEntry, showsEarly } from "../fields/notes.js";
+import { hasEntry, notesOf, showsEarly } from "../fields/notes.js";
 import { renderedValue, restore } from "../fields/values.js";
 import { allWithPortals, WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
@@ -88,12 +88,13 @@ export const originalOf = (control) =>
 
 /**
  * Returns what a control would send. A web component in a rendering has only attributes, and a file input stands for its
- * stored file until the user chooses another.
+ * stored file until the user begins to choose another.
  * @param {any} control
  * @returns {string[]}
  */
 export function textsOf(control) {
-	if (control.type === "file") return [control.value || attribute(control, STORED_FILE)];
+	if (control.type === "file")
+		return [control.value || (notesOf(control).awaitsFile ? "?" : attribute(control, STORED_FILE))];
 	if (isTick(control)) return control.checked ? [control.value] : [];
 	if (isField(control)) return [originalOf(control) || entered(control)].flat().map(String);
 	const isChecked = control.checked ?? control.hasAttribute("checked");

@@ -22,7 +22,7 @@ import { RESHAPED } from "./adopt.js";
 import { trackedFieldsOf, isInUse, settledFieldsOf } from "./tracked.js";
 import { takeDefault, takeValues } from "./conflict_resolution.js";
 import { showConflicts } from "./conflict.js";
-import { belongsTo, controlsOf, EDIT, SHOWS, tokenInputsOf, withoutPrefix } from "./controls.js";
+import { belongsTo, controlsOf, EDIT, SHOWS, TOKEN, tokenInputsOf, withoutPrefix } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
 import { expectFiles, namesWithFiles } from "./lost_files.js";
 import { missingIn, quote, restoredForms, textsOf } from "./lost_texts.js";
@@ -46,7 +46,9 @@ import { sentStartOf } from "./texts.js";
  * @property {string[]} texts are quoted if they find no place
  * @property {string[]} [files] the names of the fields that had files, which it does not keep
  * @property {[string, string][]} tokens of an edit form, by the names of its fields
+ * @property {Record<string, [string, string][] | undefined>} [origins] of its lists that are merged by ids, see Origin.select
  * @property {Rendered} [rendered]
+ * @property {Rendered} [spare] of an edit form with the stored rows. It is needed if a row with an entry is not found again.
  * @property {boolean} [hasChanged] its form has asked the user to check it
  * @property {boolean} [isAbandoned] the user has agreed to leave its form, so its texts are not quoted
  * @property {boolean} [isLazy] its form arrives after the page
@@ -95,6 +97,8 @@ export function takeDraft(form, address, isSigningIn) {
 	const texts = entries.flatMap((entry) => textsOf([entry]).map((text) => text.slice(leftOutOf(entry).length)));
 	const isUnsentForm = isSigningIn || !(isSubmitted(form) || dom(form).ariaBusy || isWithoutMemory(form));
 	const isRendered = isUnsentForm && dom(form).hasAttribute(RESHAPED);
+	const origins = originsOf(form, entries);
+	const needsSpare = isUnsentForm && !isRendered && Object.keys(origins).length > 0;
 	return {
 		user: userOf(form),
 		address,
@@ -108,6 +112,8 @@ export function takeDraft(form, address, isSigningIn) {
 		texts: [...(waiting?.texts ?? []), ...texts.filter((text) => text.trim())],
 		files: isUnsentForm ? namesWithFiles(form) : undefined,
 		tokens: [...new Map([...tokensOf(form), ...(waiting?.tokens ?? [])])],
+		origins: waiting?.origins ?? origins,
+		spare: waiting?.spare ?? (needsSpare ? takeRendered(form, entries, mayKeep) : undefined),
 		rendered: waiting?.rendered ?? (isRendered ? takeRendered(form, entries, mayKeep) : undefined),
 		hasChanged: !!changeAlertIn(form),
 		isAbandoned: isAbandoned(form),
@@ -143,6 +149,18 @@ function tokensOf(form) {
 	if (!dom(form).matches(EDIT)) return [];
 	if (isInUse(form)) return [...settledFieldsOf(form)].map(([name, { token }]) => [name, token]);
 	return [...tokenInputsOf(form)].map(([name, { value }]) => [name, value]);
+}
+
+/** Returns Draft.origins for the lists with entries. @param {HTMLFormElement} form @param {any[]} entries */
+function originsOf(form, entries) {
+	const names = new Set(entries.map(({ name }) => name ?? ""));
+	const lists = new Set([...names].map(fieldOf));
+	const fields = entries[0] && dom(form).matches(EDIT) ? [...trackedFieldsOf(form).values()] : [];
+	return Object.fromEntries(
+		fields
+			.filter(({ merges, name }) => merges && lists.has(name))
+			.map(({ name, origin, values }) => [name, origin?.select(values, (cell) => names.has(cell)) ?? []]),
+	);
 }
 
 /**
@@ -203,7 +221,10 @@ export async function putDraft(form, draft) {
 	const lists = rendered?.lists ?? [];
 	const unplaced = putEntries(form, savedInPlace(draft), "form");
 	putTokens(form, draft);
-	if (rendered) await render(form, draft, rendered, [...lists, ...unplaced.map(({ name = "" }) => fieldOf(name))]);
+	const lacking = unplaced.map(({ name = "" }) => fieldOf(name));
+	const lackingRows = lacking.filter((name) => draft.origins?.[name]);
+	if (rendered) await render(form, draft, rendered, [...lists, ...lacking]);
+	else if (draft.spare && lackingRows[0]) await render(form, draft, draft.spare, lackingRows);
 	// If a visit has removed the form meanwhile, the draft is in the store again.
 	if (!dom(form).isConnected && !onTheirWay.has(form)) return;
 	if (!draft.isAbandoned) quote({ form }, missingIn(dom(form).isConnected ? form : null, draft.texts));
@@ -229,12 +250,10 @@ async function render(form, draft, { values, shown }, fields) {
 			putValues(form, fields, values);
 			const added = allFieldsOf(form).filter((field) => !before.has(field) && !isHidden(field) && !hasEntry(field));
 			for (const field of added) if (draft.texts.includes(field.value)) clearDefault(field);
-			putTokens(form, draft);
 			for (const tracked of trackedFieldsOf(form).values()) {
-				if (!tracked.merges || !fields.includes(tracked.name)) continue;
-				tracked.shows = new Map(values).get(SHOWS + tracked.name) ?? "";
-				endOldValues(tracked, draft, echo);
+				if (tracked.merges && fields.includes(tracked.name)) takeList(tracked, draft, new Map(values), echo);
 			}
+			putTokens(form, draft);
 		},
 	});
 	await untilShaped(form);
@@ -242,12 +261,18 @@ async function render(form, draft, { values, shown }, fields) {
 }
 
 /**
- * Makes the cells of a restored list untouched ones unless the user has changed them, so that they follow updates.
+ * Gives a list with ids the tokens of the draft whose rows it has got. Its cells follow updates unless the user has changed them.
  * @param {import("./tracked.js").TrackedField} tracked
  * @param {Draft} draft
- * @param {Element} echo has the values of the draft
+ * @param {Map<string, string>} sent the values of the draft
+ * @param {Element} echo has those too
  */
-function endOldValues({ form, name }, draft, echo) {
+function takeList(tracked, draft, sent, echo) {
+	const { form, name } = tracked;
+	tracked.restore(sent.get(TOKEN + name) ?? tracked.token);
+	tracked.shows = sent.get(SHOWS + name) ?? "";
+	tracked.readVerdict(echo);
+	tokenSources.set(tracked, draft);
 	const entered = new Set(draft.saved.map((entry) => entry.name));
 	for (const control of controlsOf(form, name)) {
 		const isOld = hasEntry(control) && !entered.has(control.name) && notesOf(control).state !== "typed";
@@ -293,12 +318,12 @@ export function noteKept(form) {
  * @param {Draft} draft
  */
 export function putTokens(form, draft) {
-	if (!dom(form).matches(EDIT) || !(isInUse(form) || dom(form).hasAttribute(RESHAPED))) return;
+	if (!dom(form).matches(EDIT) || !(isInUse(form) || dom(form).hasAttribute(RESHAPED) || draft.files?.length)) return;
 	const fields = trackedFieldsOf(form);
 	for (const [name, token] of draft.tokens) {
 		const tracked = fields.get(name);
 		if (!tracked?.isChanged || tokenSources.get(tracked) === draft) continue;
-		tracked.restore(token);
+		tracked.restore(token, draft.origins?.[name]);
 		tokenSources.set(tracked, draft);
 	}
 	showConflicts(form);

@@ -1,6 +1,7 @@
 // A draft cannot keep a file (S47). Its form says so, because the user would otherwise send the other entries without it.
 
-import { formOf } from "../fields/fields.js";
+import { fieldsOf, formOf } from "../fields/fields.js";
+import { notesOf } from "../fields/notes.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
@@ -28,7 +29,9 @@ export const namesWithFiles = (form) => [
 /** Tells the user if fields lack the files that they had in a draft. @param {HTMLFormElement} form @param {string[]} names */
 export function expectFiles(form, names) {
 	expected.set(form, names);
-	if (lostIn(form).length) alert({ form }, lostText());
+	const lost = lostIn(form);
+	for (const field of fieldsOf(form)) if (lost.includes(field.name)) notesOf(field).awaitsFile = true;
+	if (lost.length) alert({ form }, lostText());
 }
 
 /** Removes the alert once the user or the browser has brought the files back. @param {Element | null} form */

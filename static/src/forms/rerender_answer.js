@@ -24,6 +24,7 @@ import { shapeOf, storedShapes } from "./autosave_shape.js";
 /**
  * @typedef {object} Replacement other rows or options for one field
  * @property {string} name of the field
+ * @property {boolean} [keepsRows] the rows that stay keep their indexes
  * @property {(data: FormData) => void} put writes them into the request
  * @property {() => boolean} isWanted reports whether the form may still show them
  * @property {(echo: HTMLFormElement) => void} finish is called when it does, with the form as the server has rendered it

@@ -157,10 +157,17 @@ export const awaitsRows = (form, field) => requestsOf(form).some(({ name }) => b
 export const awaitsRemoval = (form, field) =>
 	requestsOf(form).some(({ name }) => name.startsWith(REMOVE) && belongsTo(listOf(name), field));
 
+/** Reports whether an open request gives up the disputed parts of a list. @param {Element} form @param {string} list */
+export const isYielding = (form, list) =>
+	requestsOf(form).some(
+		({ replacement, isWanted }) => replacement?.keepsRows && replacement.name === list && isWanted?.(),
+	);
+
 /** Reports whether an open request brings other rows for a list. @param {Element} form @param {string} list */
 const isBeingReplaced = (form, list) =>
 	requestsOf(form).some(
-		({ replacement, isWanted }) => replacement && belongsTo(list, replacement.name) && isWanted?.(),
+		({ replacement, isWanted }) =>
+			replacement && !replacement.keepsRows && belongsTo(list, replacement.name) && isWanted?.(),
 	);
 
 /** @param {Element} form */

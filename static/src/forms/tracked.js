@@ -10,13 +10,13 @@
 
 import { isField, isTick, nameOf } from "../fields/fields.js";
 import { isLockedMember } from "../fields/groups.js";
-import { hasEntry } from "../fields/notes.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { RESHAPED } from "./adopt.js";
 import { controlsOf, copyAsRendered, isLocked, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
-import { findDisputes, idNameOf } from "./list_cells.js";
+import { idNameOf, Origin } from "./list_cells.js";
 import { awaitsRemoval } from "./rerender_queue.js";
 
 /** @import { Rendering } from "./controls.js" */
@@ -37,8 +37,8 @@ export class TrackedField {
 	 */
 	refusal;
 	/**
-	 * @type {{token: string, message?: Element} | undefined} the server has found disputes in a list. Both answers to them
-	 * use this token.
+	 * @type {{token: string, message?: Element, names?: string[]} | undefined} the server has found disputes in a list. Both answers to them
+	 * use this token. names are those of the cells and rows.
 	 */
 	verdict;
 	/** The token of the rendering that the untouched cells of a list show, if that has come after its own. */
@@ -51,8 +51,10 @@ export class TrackedField {
 	#before;
 	/** @type {Rendering | undefined} the newest rendering at the time of the last echo */
 	#beforeEcho;
-	/** What the field showed when it got its token, or "" if that is not known. */
-	#original;
+	/** What the field showed when it got its token. */
+	#original = "";
+	/** @type {Origin | undefined} the same by cell, for a list that is merged by ids. A verdict's token has none. */
+	origin;
 
 	/** @param {HTMLFormElement} form @param {string} name @param {Rendering} rendering that the page has */
 	constructor(form, name, rendering) {
@@ -66,7 +68,13 @@ export class TrackedField {
 		/** @type {string | undefined} the token in the last rendering that was received, which can lack the field */
 		this.received = undefined;
 		this.newest = rendering;
-		this.#original = rendering.values;
+		this.#begin(rendering.values);
+	}
+
+	/** @param {string} values that the field's token stands for, or "" if they are not known */
+	#begin(values) {
+		this.#original = values;
+		this.origin = values && idNameOf(this.token) ? new Origin(this.name, this.token, values) : undefined;
 	}
 
 	/** What the field shows. */
@@ -77,7 +85,7 @@ export class TrackedField {
 	/** Reports whether the user has changed the field. Removed rows and web components have no entries. */
 	get isChanged() {
 		const controls = controlsOf(this.form, this.name);
-		if (controls.some(hasEntry)) return true;
+		if (controls.some((control) => hasEntry(control) || notesOf(control).awaitsFile)) return true;
 		return (dom(this.form).hasAttribute(RESHAPED) || !controls.every(isField)) && this.values !== this.#original;
 	}
 
@@ -96,13 +104,12 @@ export class TrackedField {
 		return !!idNameOf(this.token) && !!idNameOf(this.newest.token);
 	}
 
-	/** The disputed cells of a list that shows the newest rendering and lacks its token, or undefined. See findDisputes. */
+	/** The disputed cells of a list that shows the newest rendering and lacks its token, or undefined. See Origin. */
 	get disputes() {
 		const { newest } = this;
 		const isShown = this.merges && this.#isOvertaken && storedOf(this.inPage) === storedOf(newest.token);
-		if (!isShown || !this.#original || this.#isAhead || (this.saves.size && !this.refusal)) return undefined;
-		const values = { original: this.#original, own: this.values, saved: newest.values };
-		return findDisputes(this.name, String(idNameOf(this.token)), values);
+		if (!isShown || this.#isAhead || (this.saves.size && !this.refusal)) return undefined;
+		return this.origin?.findDisputes(this.values, newest.values, (cell) => controlsOf(this.form, cell).some(hasEntry));
 	}
 
 	/** Reports whether the user has to choose between their entry and the newest rendering. */
@@ -142,7 +149,7 @@ export class TrackedField {
 		if (this.#isOvertaken) this.unanswered.clear();
 		// An update is rendered without the entries that have locked or unlocked a field, so an amended token stays.
 		if (this.#isOvertaken || !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
-		this.#original = this.newest.values;
+		this.#begin(this.newest.values);
 		this.shows = "";
 		this.refusal = undefined;
 		this.verdict = undefined;
@@ -158,7 +165,7 @@ export class TrackedField {
 		const view = `[data-ls-parts][data-ls-conflict="${CSS.escape(this.name)}"]`;
 		const [message, input] = all(echo, `${view} > :is(span,input)`);
 		if (this.verdict && !message) this.refusal = undefined;
-		this.verdict = message && { token: input.value, message };
+		this.verdict = message && { token: input.value, message, names: JSON.parse(message.parentNode.dataset.lsParts) };
 	}
 
 	/**
@@ -203,16 +210,20 @@ export class TrackedField {
 		this.#replaced.delete(storedOf(token));
 		this.unanswered.clear();
 		this.token = token;
-		this.#original = values;
+		this.#begin(values);
 		this.refusal = undefined;
 		this.verdict = undefined;
 	}
 
-	/** Takes the token of a draft, whose entries the form has got. @param {string} token */
-	restore(token) {
-		if (storedOf(token) !== storedOf(this.token)) {
+	/**
+	 * Takes the token of a draft, whose entries the form has got.
+	 * @param {string} token
+	 * @param {[string, string][]} [cells] the result of Origin.select
+	 */
+	restore(token, cells) {
+		if (storedOf(token) !== storedOf(this.inPage)) {
 			this.shows = this.inPage;
-			if (this.merges) this.#original = "";
+			this.origin = cells && new Origin(this.name, token, new Map(cells));
 		}
 		this.token = token;
 	}
@@ -220,6 +231,7 @@ export class TrackedField {
 	/** Takes the token of the newest rendering if a reset has returned to that, even if it is older than an own save. */
 	reset() {
 		if (this.values === this.newest.values) this.#takeNewest();
+		else if (this.merges) this.advance(this.inPage, this.values); // a choice has left the defaults as they were
 	}
 
 	/**
