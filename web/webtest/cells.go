@@ -55,13 +55,20 @@ func (b *base) overrule(token string) *base {
 
 // losesEditedRow reports whether a rendering lacks a row of a merged list in which the visitor has changed a cell.
 func (s *formState) losesEditedRow(shown, fresh *html.Node) bool {
-	rows, own := renameRows(shown, fresh), s.values(shown)
+	rows, own, rendered := renameRows(shown, fresh), s.values(shown), namesIn(fresh)
+	bare := map[string]bool{} // the rows whose items an answer has not found
+	for list, record := range shownIn(shown).Lists {
+		for index, row := range record.ParseRows() {
+			bare[list+"."+strconv.Itoa(index)] = row.Key == ""
+		}
+	}
 	for name := range namesIn(shown) {
-		if !strings.HasPrefix(rows.rename(name), goneRow) || !s.entries.Has(name) && len(s.files[name]) == 0 {
+		if !s.entries.Has(name) && len(s.files[name]) == 0 {
 			continue
 		}
 		for list, b := range s.bases {
-			if b.merges() && belongsTo(name, list) && !b.isUnchanged(name, own[name]) {
+			isLost := belongsTo(name, list) && (!rendered[rows.rename(name)] || bare[rowOf(list, name)])
+			if isLost && b.merges() && !b.isUnchanged(name, own[name]) {
 				return true
 			}
 		}

@@ -1,6 +1,7 @@
 package invoicetest_test
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strings"
@@ -16,6 +17,8 @@ type imitatedEditor struct {
 	path  string
 	file  string // the chosen one
 	holds bool
+
+	pushedFile string // that of the last update, which a browser shows also in a form with the user's rows
 }
 
 func (s *site) openInImitation(served *webtest.Site, user, path string) *imitatedEditor {
@@ -29,6 +32,7 @@ func (e *imitatedEditor) form() *webtest.Form { return e.page.Form("#edit") }
 func (e *imitatedEditor) view() view {
 	values := e.form().Values()
 	v := view{Note: values.Get("note"), File: e.file, StoredFile: e.page.Text("#stored"), Conflicts: e.form().Conflicts(), Text: e.page.Text("body")}
+	v.StoredFile = cmp.Or(e.pushedFile, v.StoredFile)
 	for _, id := range e.page.Find(".line input[type=hidden]") {
 		name := strings.TrimSuffix(id.Attr("name"), ".id")
 		v.Rows = append(v.Rows, shownRow{name, values.Get(name + ".id"), values.Get(name + ".item"), values.Get(name + ".qty")})
@@ -74,8 +78,9 @@ func (e *imitatedEditor) holdUpdates(holds bool) {
 }
 
 func (e *imitatedEditor) catchUp() {
-	if !e.holds && e.path != "/plain" {
-		e.page.WaitText("#commits", fmt.Sprint(e.site.folder().Commits))
+	if f := e.site.folder(); !e.holds && e.path != "/plain" {
+		e.page.WaitText("#commits", fmt.Sprint(f.Commits))
+		e.pushedFile = f.Invoice.Scan.Name
 	}
 	synctest.Wait()
 }
