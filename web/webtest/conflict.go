@@ -202,7 +202,7 @@ func (p *Page) showConflicts(form *html.Node, state *formState) {
 			b.disputes, isCompared = b.findDisputes(field, token, own, values)
 		}
 		switch {
-		case isRendered && !b.knows(token) && (isSame(only(own, field), values) || p.mayHaveSaved(form, field, values)),
+		case isRendered && !b.knows(token) && (isSame(only(own, field), values) || p.mayHaveSaved(form, field, b.token, values)),
 			isCompared && len(b.disputes) == 0:
 			state.bases[field] = state.newestBase(field)
 		case isCompared:
@@ -222,8 +222,8 @@ func (p *Page) awaitsAnswer(form *html.Node) bool {
 	return slices.ContainsFunc(p.attempts, func(a *attempt) bool { return a.status == "" && a.formIn(p.doc) == form })
 }
 
-// mayHaveSaved reports whether a submit of a form whose outcome is not known yet has these values for a field.
-func (p *Page) mayHaveSaved(form *html.Node, field string, values url.Values) bool {
+// mayHaveSaved reports whether a submit of a form whose outcome is not known yet has changed a field from a token to these values.
+func (p *Page) mayHaveSaved(form *html.Node, field, token string, values url.Values) bool {
 	submits := slices.Clone(p.unknown)
 	for _, a := range p.attempts {
 		if a.status == "" {
@@ -231,7 +231,8 @@ func (p *Page) mayHaveSaved(form *html.Node, field string, values url.Values) bo
 		}
 	}
 	return slices.ContainsFunc(submits, func(s *submit) bool {
-		return s.formIn(p.doc) == form && isSame(only(s.values(), field), values)
+		sent := s.values()
+		return s.formIn(p.doc) == form && storedIn(sent.Get(basePrefix+field)) == storedIn(token) && isSame(only(sent, field), values)
 	})
 }
 
