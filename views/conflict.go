@@ -12,6 +12,7 @@ import (
 
 var (
 	textSomeoneSaved = texts.New("Someone else has saved: {value}")
+	textMergedWith   = texts.New("Your changes were checked together with the saved rows: {value}")
 	textKeepMine     = texts.New("Keep mine")
 	textUseSaved     = texts.New("Use the saved value")
 )
@@ -87,6 +88,9 @@ func (e editForm) conflictElement(c editform.Conflict) string {
 			say(text) + `</label>`
 	}
 	escape := func(text string) string { return html.EscapeString(strings.ToValidUTF8(text, "\uFFFD")) }
+	if c.Token == "" {
+		return `<span data-ls-merged>` + texts.Fill(say(textMergedWith), "{value}", `<q>`+escape(c.Stored)+`</q>`) + `</span>`
+	}
 	parts := c.Parts
 	if len(parts) == 0 {
 		parts = []editform.Part{{Text: textSomeoneSaved, Stored: c.Stored}}

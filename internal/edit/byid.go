@@ -21,6 +21,10 @@ type ByID struct {
 // Cells are the sums of the cells that a user can change in a row, by name.
 type Cells map[string]Sum
 
+func (c Cells) isBlank() bool {
+	return !slices.ContainsFunc(slices.Collect(maps.Values(c)), func(sum Sum) bool { return sum != 0 })
+}
+
 // Dispute is a part of a list about which the user has to decide.
 type Dispute struct {
 	Kind  DisputeKind `json:"kind"`
@@ -125,26 +129,28 @@ func (m *rowMerge) lacksOwnRow(items []*Item, found []int) bool {
 	return false
 }
 
-// isRenumbered reports whether rows have got other ids, as they do if a handler deletes and inserts all of them. The sign is that the content
-// of an item has left its id: for a new one while no id is left, or for that of another item.
+// isRenumbered reports whether rows have got other ids, as they do if a handler deletes and inserts all of them. The sign is that an id has
+// vanished, and that the content of an item has moved: to the id of another item, or to a new one if no id is left.
 func (m *rowMerge) isRenumbered(items []*Item, found []int) bool {
-	id, isUnchanged := m.fields.ID().Name, map[int]bool{}
-	var changed []int
+	id, left := m.fields.ID().Name, map[Sum]bool{} // the contents that have left their ids
+	var candidates []int                           // the stored rows to which they can have moved
+	hasVanished, matters := false, false
 	for i, item := range items {
-		if item != nil && item.ID != 0 && found[i] >= 0 && m.openSum(found[i]) == item.openSum() {
-			isUnchanged[found[i]] = true
-		} else if item != nil && item.ID != 0 {
-			changed = append(changed, i)
+		if item == nil || item.ID == 0 || found[i] >= 0 && m.openSum(found[i]) == item.openSum() {
+			continue
+		}
+		left[item.openSum()-CellSum(id, item.ID)], matters = true, matters || m.isTouched(i)
+		if hasVanished = hasVanished || found[i] < 0; found[i] >= 0 {
+			candidates = append(candidates, found[i])
 		}
 	}
-	isAnyIDLeft, contents := slices.Contains(m.isNew, false), map[Sum]bool{}
-	for position := range m.ids {
-		if !isUnchanged[position] && (!isAnyIDLeft || !m.isNew[position]) {
-			contents[m.openSum(position)-CellSum(id, m.ids[position])] = true
+	if !slices.Contains(m.isNew, false) {
+		for position := range m.ids {
+			candidates, matters = append(candidates, position), true
 		}
 	}
-	return slices.ContainsFunc(changed, func(i int) bool {
-		return contents[items[i].openSum()-CellSum(id, items[i].ID)] && (!isAnyIDLeft || m.isTouched(i))
+	return hasVanished && matters && slices.ContainsFunc(candidates, func(position int) bool {
+		return left[m.openSum(position)-CellSum(id, m.ids[position])]
 	})
 }
 
@@ -240,7 +246,7 @@ func (m *rowMerge) changedCells(i int) (all []Dispute) {
 func (m *rowMerge) doubledRows() (all []Dispute) {
 	isFree, doubles := slices.Clone(m.isNew), slices.Repeat([]int{-1}, len(m.Rows))
 	for i, row := range m.Rows {
-		if row.Item == nil {
+		if row.Item == nil && !row.Entered.isBlank() {
 			doubles[i] = m.takeEqual(isFree, row.Entered)
 		}
 	}

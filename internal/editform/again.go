@@ -23,7 +23,7 @@ type Conflict struct {
 	Field  string
 	Stored string // as text, if the field is in conflict as a whole
 	Parts  []Part // otherwise
-	Token  string // for FieldMine
+	Token  string // for FieldMine, or "" if there is nothing to choose, see hasUnseenReason
 }
 
 // placeholder is the token of a field that was changed without one. It is not authentic, so the user has to resolve a conflict.
@@ -33,7 +33,7 @@ const placeholder = "-.-"
 // entries with views.Was.
 func (r *Rendering) NeedsStored(q *Request) bool {
 	for name, now := range r.fields {
-		if q.isDisputed(name) || q.fields[name] == nil && len(now.Rows) > 0 || len(r.disputesOf(q, name)) > 0 {
+		if q.isDisputed(name) || q.fields[name] == nil && len(now.Rows) > 0 || len(r.disputesOf(q, name)) > 0 || r.hasUnseenReason(q, name) {
 			return true
 		}
 	}
@@ -84,12 +84,16 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 				again.Conflicts = append(again.Conflicts, r.conflictOfParts(q, sent, disputes, stored, translate)...)
 			} else if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
 				again.Conflicts = append(again.Conflicts, Conflict{Field: f.Name, Stored: pristine.textOf(f.Name, translate), Token: r.form.write(f.Name, mine)})
+			} else if r.hasUnseenReason(q, f.Name) {
+				again.Conflicts = append(again.Conflicts, Conflict{Field: f.Name, Stored: stored.textOf(f.Name, translate)})
 			}
 		}
 		again.Hidden = append(again.Hidden, Hidden{FieldBase + f.Name, text})
 	}
 	for _, row := range r.rows {
-		row.ID = cmp.Or(row.ID, q.items[row.Name].ID)
+		if row.IsAdded {
+			row = r.asGone(row, q.items[row.Name].ID)
+		}
 		if row, isNeeded := q.withoutKnownCells(row); isNeeded && !again.Fresh[r.form.FieldOf(row.Name)] {
 			again.Hidden = append(again.Hidden, Hidden{FieldRow, r.form.seal(FieldRow, "", row)})
 		}

@@ -103,26 +103,44 @@ func (q *Request) readShows(sent *sentField, text string) {
 
 // takeRows gives a list the rows of a later rendering, with the bases that it has.
 func (s *seen) takeRows(shown *seen) {
-	positions := s.positionsByID()
-	var withoutID []int // an own save has added them at the end of the list
-	for position, row := range s.Rows {
-		if row.ID == 0 {
-			withoutID = append(withoutID, position)
-		}
-	}
 	rows := slices.Clone(shown.Rows)
-	for i, row := range slices.Backward(rows) {
-		known := seenRow{Sum: unseen}
-		if position, ok := positions[row.ID]; ok {
-			known = s.Rows[position]
-		} else if last := len(withoutID) - 1; last >= 0 {
-			known, withoutID = s.Rows[withoutID[last]], withoutID[:last]
-		}
-		rows[i] = row.basedOn(known)
+	for i, known := range s.knownRows(shown) {
+		rows[i] = rows[i].basedOn(known)
 	}
 	ids := *s.IDs
 	ids.Shows = shown.IDs.Shows
 	s.Rows, s.IDs, s.Untouched, s.IsFixed, s.IsSaved = rows, &ids, "", s.IsFixed && shown.IsFixed, false
+}
+
+// knownRows returns the row that a list has for each row of a later rendering. A row that an own save has added lacks its id. It is the new
+// row with the same cells, or else the one in its place, if there are no further new ones.
+func (s *seen) knownRows(shown *seen) []seenRow {
+	positions, known := s.positionsByID(), slices.Repeat([]seenRow{{Sum: unseen}}, len(shown.Rows))
+	own := slices.DeleteFunc(slices.Clone(s.Rows), func(row seenRow) bool { return row.ID != 0 })
+	var unknown []int
+	for i, row := range shown.Rows {
+		if position, ok := positions[row.ID]; ok {
+			known[i] = s.Rows[position]
+		} else if at := slices.IndexFunc(own, row.hasBasesOf); at >= 0 {
+			known[i] = own[at]
+			own = slices.Delete(own, at, at+1)
+		} else {
+			unknown = append(unknown, i)
+		}
+	}
+	for at := 0; len(own) == len(unknown) && at < len(own); at++ {
+		known[unknown[at]] = own[at]
+	}
+	return known
+}
+
+func (row seenRow) hasBasesOf(other seenRow) bool {
+	for name, cell := range other.Cells {
+		if !cell.IsFixed && row.Cells[name] != nil && !row.Cells[name].hasBaseOf(cell) {
+			return false
+		}
+	}
+	return true
 }
 
 // basedOn returns a row of a rendering with the bases of the row that the user knows.
@@ -132,12 +150,13 @@ func (row seenRow) basedOn(known seenRow) seenRow {
 	for name, cell := range row.Cells {
 		was, based := known.Cells[name], *cell
 		switch {
-		case cell.IsFixed && (was == nil || was.IsFixed):
+		case cell.IsFixed && (was == nil || was.IsFixed || known.ID != row.ID):
 			continue
 		case was == nil:
 			based.Base = &edit.Base{Sum: unseen}
 		case was.IsOwn && !was.hasBaseOf(cell):
 			based = *was
+			based.Locked = cell.Locked
 		default:
 			based.Base, based.IsDisputed = was.Base, was.IsDisputed
 		}
@@ -146,6 +165,23 @@ func (row seenRow) basedOn(known seenRow) seenRow {
 	}
 	if row.IsDisputed = known.IsDisputed; known.ID != 0 || !isSame { // the sum of an own new row lacks what the handler has added
 		row.Sum, row.Closed = known.Sum, known.Closed
+	}
+	return row
+}
+
+// asGone returns the token of a row that was rendered without an item. If the row stands for one that is gone, the token has its id. Of the
+// cells that the user can change, it then says what is untouched only for those in which the template does not repeat entries.
+func (r *Rendering) asGone(row rowToken, id edit.Sum) rowToken {
+	list := r.fields[r.form.FieldOf(row.Name)]
+	if id == 0 || list == nil || list.rowWith(id).ID != 0 {
+		return row
+	}
+	row.ID, row.Cells = id, maps.Clone(row.Cells)
+	for name, cell := range row.Cells {
+		if _, isField := r.content.Values[row.Name+"."+name]; isField && !cell.IsFixed {
+			repeating := *cell
+			repeating.Untouched, row.Cells[name] = "", &repeating
+		}
 	}
 	return row
 }

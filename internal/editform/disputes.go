@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/texts"
@@ -41,6 +42,17 @@ func (r *Rendering) disputesOf(q *Request, name string) []edit.Dispute {
 		r.disputes[name] = disputes
 	}
 	return disputes
+}
+
+// hasUnseenReason reports whether a submit may have been rejected for changes of a list that were merged into it, and that its form lacks.
+func (r *Rendering) hasUnseenReason(q *Request, name string) bool {
+	list := q.Edit.Changes[name].List
+	if q.rejected == nil || list == nil || list.ByID == nil {
+		return false
+	}
+	stored, known, problems := r.fields[name].Base.Sum, q.fields[name].token, q.rejected.Problems()
+	isAboutList := func(p actors.Problem) bool { return p.Field == "" || q.SentName(p.Field) == name }
+	return stored != known.IDs.Shows && stored != known.Base.Sum && (len(problems) == 0 || slices.ContainsFunc(problems, isAboutList))
 }
 
 // fitting returns the disputes of a rejection, or nil unless all are about the rows of this request. A handler can return any rejection.

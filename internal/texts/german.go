@@ -155,6 +155,7 @@ var German = map[string]string{
 	"Someone else has saved “{label}” in row {row}: {value}":                                        "Jemand anderes hat „{label}“ in Zeile {row} gespeichert: {value}",
 	"Someone else has removed row {row}, which you have changed.":                                   "Jemand anderes hat Zeile {row} entfernt, die Sie geändert haben.",
 	"Someone else has changed a row that you have removed: {value}":                                 "Jemand anderes hat eine Zeile geändert, die Sie entfernt haben: {value}",
+	"Your changes were checked together with the saved rows: {value}":                               "Ihre Änderungen wurden zusammen mit den gespeicherten Zeilen geprüft: {value}",
 	"Row {row} may be saved already, as: {value}":                                                   "Zeile {row} ist vielleicht schon gespeichert, als: {value}",
 	"Someone else has changed “{label}” in the meantime.":                                           "Jemand anderes hat „{label}“ inzwischen geändert.",
 	"This form was out of date. Please check “{label}” and send it again.":                          "Dieses Formular war nicht mehr aktuell. Bitte prüfen Sie „{label}“ und senden Sie es erneut.",

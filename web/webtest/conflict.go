@@ -37,8 +37,8 @@ const (
 // edit it. A form shows that after a refused submit, and in a live component also when the update arrives. To wait for that update, call
 // [Page.Wait] with the selector [data-ls-conflict].
 //
-// A list whose rows show ids has a conflict only if both have changed the same cell, or if one has changed a row that the other has removed.
-// Its key is the name of the list, and its value is the whole message, with one space between the sentences:
+// A list whose rows show ids has a conflict only if both have changed the same cell or added an equal row, or if one has changed a row that
+// the other has removed. Its key is the name of the list, and its value is the whole message, with one space between the sentences:
 //
 //	Someone else has saved “Count” in row 1 (Tea): 7 Someone else has removed row 2 (Milk), which you have changed.
 func (f *Form) Conflicts() map[string]string {

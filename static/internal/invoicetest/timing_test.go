@@ -1,6 +1,7 @@
 package invoicetest_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
@@ -14,7 +15,7 @@ func TestE2_FileKeepsItsBaseWhileItIsBeingChosen(t *testing.T) {
 	const openDialog = `edit.scan.onclick = () => false; edit.scan.click()` // the browser shows none
 	inForms(t, []string{"/live"}, func(t *testing.T, open func() *browserEditor) {
 		ada := open()
-		ada.p.Eval(`edit.scan.focus(); `+openDialog, nil)
+		ada.p.Eval(openDialog, nil)
 		ada.benSaves(attachSigned)
 		ada.attach("ada.pdf")
 		ada.wantConflict(t, "scan", "Someone else has saved: signed.pdf")
@@ -104,5 +105,32 @@ func TestE1_ResetAfterAChoiceLeavesNoEntry(t *testing.T) {
 		ada.fill("note", "x")
 		ada.saveSlowly()()
 		ada.wantShown(t, "Bolt:2 Nut:7 []")
+	})
+}
+
+func TestS47_DraftOfAListLacksUntouchedCellsWithoutMemory(t *testing.T) {
+	inForms(t, []string{"/live"}, func(t *testing.T, open func() *browserEditor) {
+		ada := open()
+		ada.p.Eval(`for (const input of edit.querySelectorAll("[name$=item]")) input.autocomplete = "off"`, nil)
+		ada.fill("lines.1.qty", "Entry")
+		ada.leave()
+		ada.p.Goto(ada.site.url + "/be/ada")
+		ada.p.WaitFor(`location.pathname === "/be/ada" && window.Lockstep`)
+		if stored := ada.p.String(`JSON.stringify({...sessionStorage})`); strings.Contains(stored, "Bolt") || !strings.Contains(stored, "Entry") {
+			t.Errorf("sessionStorage has %s", stored)
+		}
+	})
+}
+
+func TestE3_AutosaveTakesTheStoredRowsWhenTheUserHasLeftTheirNewOne(t *testing.T) {
+	inForms(t, []string{"/auto"}, func(t *testing.T, open func() *browserEditor) {
+		ada := open()
+		ada.press("add:lines")
+		ada.fill("lines.2.item", "W")
+		ada.benSaves(func(v *invoice) { v.Lines = v.Lines[1:] })
+		ada.fill("note", "x")
+		ada.p.WaitFor(`edit.querySelectorAll(".line").length === 2`)
+		ada.benSaves(func(v *invoice) { v.Lines[0].Qty = "77" })
+		ada.wantShown(t, "Nut:77 W: []")
 	})
 }

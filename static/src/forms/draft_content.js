@@ -98,7 +98,9 @@ export function takeDraft(form, address, isSigningIn) {
 	const isUnsentForm = isSigningIn || !(isSubmitted(form) || dom(form).ariaBusy || isWithoutMemory(form));
 	const isRendered = isUnsentForm && dom(form).hasAttribute(RESHAPED);
 	const origins = originsOf(form, entries);
-	const needsSpare = isUnsentForm && !isRendered && Object.keys(origins).length > 0;
+	const cells = Object.keys(origins).flatMap((list) => controlsOf(form, list));
+	const mayKeepRows = cells.length > 0 && cells.every((cell) => /^(file|hidden)$/.test(cell.type) || mayKeep(cell));
+	const needsSpare = isUnsentForm && !isRendered && mayKeepRows;
 	return {
 		user: userOf(form),
 		address,

@@ -124,7 +124,7 @@ export function watchEdits() {
 		const form = editFormOf(target) ?? dom(target).closest?.(EDIT);
 		if (form) queueMicrotask(() => showConflicts(form)); // the focus can also move in the middle of an update
 	};
-	for (const type of ["pointerdown", "focusin", "focusout", "input", "change", "cancel", "submit"])
+	for (const type of ["pointerdown", "focusin", "focusout", "input", "click", "change", "cancel", "submit"])
 		addEventListener(type, look, true);
 	addEventListener("formdata", (event) => onFormData(/** @type {FormDataEvent} */ (event)), true);
 	addEventListener("reset", onReset, true);

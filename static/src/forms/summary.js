@@ -9,7 +9,7 @@ import { translate } from "../page/translate.js";
 import { controlsOf, textsOf } from "./controls.js";
 import { rowOf } from "./list_cells.js";
 
-const NOT_LABEL = "select,textarea,button,[data-ls-error],[data-ls-conflict]";
+const NOT_LABEL = "select,textarea,button,small,[data-ls-error],[data-ls-conflict]";
 /** Matches the HTML that an editor keeps in a hidden input. */
 const MARKUP = /<\/[a-z][a-z\d]*>/i;
 /** Selects the elements that separate words. */
