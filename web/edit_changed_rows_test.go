@@ -164,7 +164,7 @@ func TestE2_RowThatIsGoneKeepsItsEnteredValues(t *testing.T) {
 	s := newBillSite(t, func(w *editTemplate, row views.Row, l billLine) {
 		itemAndQty(w, row, l)
 		entered, _ := views.Entered(w.ctx, row.Name(""), l)
-		fmt.Fprintf(w, "<output>%v</output>", entered)
+		_, _ = fmt.Fprintf(w, "<output>%v</output>", entered)
 	}, bolt(), nut())
 	ada := s.open().set("lines.1.qty", "5")
 	s.bill.Lines = s.bill.Lines[:1]

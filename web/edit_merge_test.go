@@ -23,10 +23,10 @@ var loanD = patronLoan{ID: 10, Title: "D"}
 func loansWithWrittenIDs(w *editTemplate, p patron) {
 	w.field(`<input @>`, "name", p.Name)
 	for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
-		fmt.Fprintf(w, `<input type="hidden" name="%s" value="%d">`, row.Name("id"), loan.ID)
+		_, _ = fmt.Fprintf(w, `<input type="hidden" name="%s" value="%d">`, row.Name("id"), loan.ID)
 		w.field(`<input @>`, row.Name("title"), loan.Title)
 		w.field(`<input @>`, row.Name("fee"), fmt.Sprintf("%.2f", loan.Fee))
-		fmt.Fprintf(w, `<input readonly name="%s" value="%s">`, row.Name("shelf"), loan.Shelf)
+		_, _ = fmt.Fprintf(w, `<input readonly name="%s" value="%s">`, row.Name("shelf"), loan.Shelf)
 		w.with(`<button @>Remove</button>`, row.Remove())
 	}
 	w.with(`<button @>Add</button>`, views.AddRow("loans"))
