@@ -220,3 +220,13 @@ func TestE2_ProblemOfAMergedListIsAtTheUsersRow(t *testing.T) {
 	s.post = web.Action(s.live, shelve, func(*http.Request) (actors.Ref[patron], error) { return shelves.Ref("1"), nil }, web.Answer{Stay: true})
 	want()
 }
+
+func TestE2_CellThatIsGivenUpIsNoEntryIfItsRowIsGone(t *testing.T) {
+	s := newEditSite(t, withLoans(loanA, loanB), loanRows(true))
+	tab := s.open().set("loans.0.title", "Mine")
+	s.setLoans(retitled(loanA, "Theirs"), loanB)
+	tab.submit(422).set("_ls_choice:loans", "saved")
+	s.setLoans(loanB)
+	tab.press("update").submit(303)
+	s.want(withLoans(loanB))
+}

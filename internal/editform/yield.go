@@ -137,6 +137,10 @@ func (r *Rendering) withYields(q *Request, sent *sentField, again *Again) *sentF
 				cell := *now.Cells[y.cell]
 				row.Cells = maps.Clone(row.Cells)
 				cell.IsOwn, row.Cells[y.cell] = true, &cell
+			} else if gone := r.controls[sent.Name].rows[y.index][y.cell]; gone != nil { // its row was removed meanwhile
+				cell := *row.Cells[y.cell]
+				row.Cells = maps.Clone(row.Cells)
+				cell.Untouched, row.Cells[y.cell] = gone.hash(asBrowser.sent), &cell
 			}
 		}
 	}

@@ -134,3 +134,25 @@ func TestE3_AutosaveTakesTheStoredRowsWhenTheUserHasLeftTheirNewOne(t *testing.T
 		ada.wantShown(t, "Nut:77 W: []")
 	})
 }
+
+func TestE1_UpdateThatComesBeforeTheCopyOfAnAcceptedFormIsShown(t *testing.T) {
+	inForms(t, []string{"/live"}, func(t *testing.T, open func() *browserEditor) {
+		ada := open()
+		ada.press("add:lines")
+		ada.fill("lines.2.item", "Washer")
+		ada.fill("lines.1.qty", "9")
+		ada.p.Eval(`{
+			const send = fetch
+			window.fetch = (address, options) => options.method ? send(address, options)
+				: new Promise(resolve => window.release = resolve).then(() => send(address, options))
+		}`, nil)
+		ada.isWaiting = true
+		ada.click("#save")
+		ada.p.WaitFor(`window.release`)
+		ada.benSaves(func(v *invoice) { v.Lines = v.Lines[1:] })
+		ada.p.Eval(`release()`, nil)
+		ada.isWaiting = false
+		ada.catchUp()
+		ada.wantShown(t, "Nut:9 Washer: []")
+	})
+}

@@ -19,6 +19,7 @@ import { expectReset } from "../updates/whole.js";
 import { reportChangeSince } from "./about.js";
 import { copyKey, RESHAPED } from "./adopt.js";
 import { fetchCopy, isLive, PATIENCE, pause, renderingsOf } from "./copy.js";
+import { withheld } from "./shape_keeper.js";
 
 /**
  * @typedef {object} Submitted a form at the time of its submit
@@ -74,6 +75,8 @@ export async function showAcceptance(sent, shown, since) {
 	// Without a copy, a reset would show the values from before the submit.
 	const wouldShowOld = copy && !showCopy && (isLate || fieldsOf(form).some(hasEditedDefault));
 	const closes = since() === "nothing" && dom(form).hasAttribute("data-ls-closes"); // a widget can report its reset as input
+	// An update or an earlier submit can have kept the user's rows meanwhile. Their defaults are older than the commit.
+	if (showCopy && since() === "nothing") dom(form).removeAttribute(RESHAPED);
 	if (wouldShowOld) showErrors(form, new Map());
 	else reset(form, sent, showCopy);
 	if (isLate) resetLater(form, sent, copy);
@@ -124,7 +127,7 @@ async function resetLater(form, sent, copy) {
 /**
  * Loads the page again for the form's rendering, also through an outage, and lets updates change the form's shape.
  * @param {HTMLFormElement} form
- * @returns {Promise<ShowCopy | undefined>} shows the rendering, unless an update has brought one meanwhile
+ * @returns {Promise<ShowCopy | undefined>} shows the rendering, or a later one that an update could not show
  */
 async function loadCopy(form) {
 	dom(form).removeAttribute(RESHAPED);
@@ -135,11 +138,13 @@ async function loadCopy(form) {
 	const fresh = await fetchCopy(form, load.signal);
 	if (!fresh) return;
 	return (now) => {
-		if (renderingsOf(now) !== count || isReshaped(now)) return;
-		prepared.add(fresh);
-		copyKey(now, fresh);
-		copyErrors(now, fresh);
-		morph(now, fresh);
+		const newest = renderingsOf(now) === count ? fresh : withheld.get(now);
+		if (!newest || isReshaped(now)) return;
+		withheld.delete(now);
+		prepared.add(newest);
+		copyKey(now, newest);
+		copyErrors(now, newest);
+		morph(now, newest);
 	};
 }
 

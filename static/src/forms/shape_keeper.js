@@ -1,7 +1,7 @@
 // Keeps the rows, options and step that the user has given a form. An update is rendered without them, so such a form
 // takes only its values, and is rendered again if the update would have changed it.
 
-import { AUTOSAVES, errorsOf, FORM, STEP } from "../fields/errors.js";
+import { errorsOf, FORM, STEP } from "../fields/errors.js";
 import { fieldsOf } from "../fields/fields.js";
 import { notesOf } from "../fields/notes.js";
 import { isMerged } from "../page/base.js";
@@ -23,8 +23,8 @@ import { hasRoomFor, storedShapes } from "./autosave_shape.js";
 const updates = new WeakMap();
 /** @type {WeakMap<Element, Element | undefined>} that update, if it has values for options that the form lacks */
 const unfinished = new WeakMap();
-/** @type {WeakMap<Element, Element>} the newest update of a form that saves itself, if it has left the form alone */
-const withheld = new WeakMap();
+/** @type {WeakMap<Element, HTMLFormElement>} the newest update of a form, if it has left the form alone */
+export const withheld = new WeakMap();
 /** @type {WeakSet<Element>} the renderings that have stored the user's rows, so that these count as none that was removed */
 const withOwnRows = new WeakSet();
 
@@ -87,7 +87,7 @@ function reshape(form, rendering) {
 	if (withOwnRows.has(rendering)) return;
 	if (removesEditedRow(form, rendering)) storedShapes.delete(form);
 	else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) return;
-	if (dom(form).matches(AUTOSAVES)) withheld.set(form, dom(rendering).cloneNode(true));
+	withheld.set(form, dom(rendering).cloneNode(true));
 	const html = dom(rendering).innerHTML;
 	if (updates.get(form) !== html && !dom(form).ariaBusy) queueMicrotask(() => rerenderQuietly(form, finishUpdate)); // with the update's values
 	updates.set(form, html);
