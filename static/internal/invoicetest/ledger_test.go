@@ -16,6 +16,7 @@ type entry struct {
 	rowID      string // "" if its row had none
 	wasStored  bool
 	wasGivenUp bool // in a conflict
+	mayRepeat  bool // its row was new in a submit without an answer, so the user does not know whether it was stored
 }
 
 // knowledge is what one user has seen and decided.
@@ -23,6 +24,7 @@ type knowledge struct {
 	replaced    map[string]bool // the words that they have typed over, removed with a row, or overruled
 	removed     map[string]bool // the ids and the words of the rows that they have removed
 	mayAddAgain bool            // they have kept a row that is stored already, or that the other has removed
+	hasAdded    bool            // a save of theirs has added a row, which their form can still show without its id
 }
 
 type ledger struct {
@@ -57,6 +59,16 @@ func (l *ledger) noteRemoval(user string, row shownRow) {
 	for _, text := range []string{row.ID, row.Item, row.Qty} {
 		if text != "" {
 			l.users[user].removed[text], l.users[user].replaced[text] = true, true
+		}
+	}
+}
+
+func (l *ledger) noteUnanswered(sent view) {
+	for _, row := range sent.Rows {
+		for _, word := range []string{row.Item, row.Qty} {
+			if e := l.entries[word]; e != nil && row.ID == "" {
+				e.mayRepeat = true
+			}
 		}
 	}
 }
@@ -117,7 +129,7 @@ func (l *ledger) checkCommit(user string, before, after invoice) {
 	}
 	for _, row := range after.Lines {
 		if !slices.ContainsFunc(before.Lines, func(l line) bool { return l.ID == row.ID }) {
-			l.checkAddition(user, row)
+			l.checkAddition(user, row, before)
 		}
 	}
 	for _, word := range wordPattern.FindAllString(after.String()+" "+after.Note, -1) {
@@ -151,11 +163,13 @@ func (l *ledger) checkRemoval(user string, row line) {
 	l.checkSeen(user, row.Qty)
 }
 
-func (l *ledger) checkAddition(user string, row line) {
+func (l *ledger) checkAddition(user string, row line, before invoice) {
+	l.users[user].hasAdded = true
 	isOwn, isOld := false, false
 	for _, word := range []string{row.Item, row.Qty} {
 		if e := l.entries[word]; e != nil {
-			isOwn, isOld = isOwn || e.user == user && !e.wasGivenUp, isOld || e.wasStored
+			isRepeat := e.mayRepeat && !slices.Contains(wordPattern.FindAllString(before.String(), -1), word)
+			isOwn, isOld = isOwn || e.user == user && !e.wasGivenUp, isOld || e.wasStored && !isRepeat
 		}
 	}
 	if !isOwn || isOld && !l.users[user].mayAddAgain {

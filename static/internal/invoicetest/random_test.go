@@ -47,6 +47,9 @@ func playRounds(t *testing.T, rounds uint64, play func(r *round, seed uint64)) {
 	if rounds > 3 && (counts["commits"] == 0 || counts["mine"] == 0 || counts["saved"] == 0) {
 		t.Errorf("these steps prove too little: %v", counts)
 	}
+	if counts["whole lists"] > 1+counts["mine"]/10 {
+		t.Errorf("the list is one field too often: %v", counts)
+	}
 }
 
 type user struct {
@@ -141,7 +144,7 @@ func (r *round) step(u *user) {
 		u.press("remove:" + row.Name)
 	case n < 28:
 		r.note(u, v, "gets no answer")
-		r.site.locked(func() { r.site.loses[u.name] = true })
+		r.site.locked(func() { r.site.loses[u.name] = true; r.noteUnanswered(v) })
 		u.save()
 		r.site.locked(func() { r.site.loses[u.name] = false })
 	case n < 31 && isBrowser:
@@ -192,9 +195,15 @@ func (r *round) addRow(u *user, v view) {
 func (r *round) choose(u *user, v view, choice string) {
 	field := slices.Sorted(maps.Keys(v.Conflicts))[r.random.IntN(len(v.Conflicts))]
 	message := v.Conflicts[field]
+	// A list is one field if its user has touched their own new row before the form had its id, and the other has changed that too.
+	isWhole := field == "lines" && !strings.Contains(strings.ToLower(message), "row")
+	if isWhole {
+		choice = "saved"
+		r.note(u, v, "whole lists")
+	}
 	r.note(u, v, choice, field)
 	r.site.locked(func() {
-		if field == "lines" && !strings.Contains(strings.ToLower(message), "row") {
+		if isWhole && !r.ledger.users[u.name].hasAdded {
 			r.fail("%s is asked about the whole list", u.name)
 		}
 		if choice == "mine" {
@@ -202,7 +211,7 @@ func (r *round) choose(u *user, v view, choice string) {
 		}
 	})
 	u.choose(field, choice)
-	if after := u.view(); choice == "saved" {
+	if after := u.view(); choice == "saved" && !isWhole {
 		r.site.locked(func() { r.checkGivenUp(u.name, message, v, after) })
 	}
 }
