@@ -32,7 +32,7 @@ const (
 
 // roleOf returns the meaning of the only mark in a number such as 1.234. whole is true for a field that takes no decimals.
 func (s numberStyle) roleOf(mark byte, whole bool) role {
-	decimal := decimalMark(s.language)
+	decimal := DecimalMark(s.language)
 	declared := s.marks == pointMarks || s.marks == localMarks && decimal != 0
 	if s.marks == pointMarks || !declared && mark == '.' {
 		decimal = '.'
@@ -48,14 +48,14 @@ func (s numberStyle) roleOf(mark byte, whole bool) role {
 
 // localize replaces the point in a number with the decimal mark of the style.
 func (s numberStyle) localize(number string) string {
-	if s.marks == pointMarks || decimalMark(s.language) != ',' {
+	if s.marks == pointMarks || DecimalMark(s.language) != ',' {
 		return number
 	}
 	return strings.ReplaceAll(number, ".", ",")
 }
 
-// decimalMark returns the mark that begins decimals in the language of a BCP 47 tag, or 0 if it is not known.
-func decimalMark(tag string) byte {
+// DecimalMark returns the mark that begins decimals in the language of a BCP 47 tag, or 0 if it is not known.
+func DecimalMark(tag string) byte {
 	language, rest, _ := strings.Cut(strings.ToLower(strings.ReplaceAll(tag, "_", "-")), "-")
 	region, rest, _ := strings.Cut(rest, "-")
 	if len(region) == 4 { // a script, as in sr-Latn-RS

@@ -42,10 +42,11 @@ func (s Stack) lines() (lines []string) {
 	return lines
 }
 
-// isFromLibrary reports whether Lockstep itself has called the package actors or livequery.
+// isFromLibrary reports whether Lockstep itself has called the package actors or livequery. Package table defines its live queries for
+// the application.
 func (s Stack) isFromLibrary() bool {
 	for frame := range s.frames() {
-		if folder := libraryFolder(frame.File); folder != "internal" && folder != "actors" && folder != "livequery" {
+		if folder := libraryFolder(frame.File); !slices.Contains([]string{"internal", "actors", "livequery", "table"}, folder) {
 			return folder != ""
 		}
 	}
@@ -65,7 +66,7 @@ func libraryFolder(file string) string {
 		return ""
 	}
 	switch folder, _, _ := strings.Cut(name, "/"); folder {
-	case "actors", "internal", "livequery", "realtime", "runtime", "views", "web":
+	case "actors", "internal", "livequery", "realtime", "runtime", "table", "views", "web":
 		return folder
 	}
 	return ""

@@ -1,0 +1,119 @@
+package table
+
+import (
+	"context"
+	"database/sql"
+	"reflect"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// Source names the rows to which a field can refer. By default their table has the columns of a [Def], and each scope gets its own rows.
+// Its SQL names columns without an alias.
+type Source struct {
+	Table  string
+	Label  string            // SQL for what users see; a row without a label is not offered
+	Detail string            // SQL for a text that follows the label of choices whose labels are equal, or ""
+	Reads  map[string]string // the tables of subqueries in this SQL, in the form of Def.Reads
+
+	// For a table without the column of the scope, set one of these.
+	IsShared bool   // each scope gets all rows
+	Where    string // the condition for the rows of a scope, whose id is its one ?
+
+	// For an [Existing] table, set both of these.
+	KeyColumn string
+	Key       KeyType
+}
+
+// Choices is the live query behind the combobox of a reference.
+type Choices[S ~string] struct {
+	*livequery.Query[lookup, []views.Choice]
+	choices *untypedChoices
+}
+
+// AnyChoices are the [Choices] of any scope.
+type AnyChoices interface {
+	untyped() *untypedChoices
+}
+
+// untypedChoices are Choices without their type parameter.
+type untypedChoices struct {
+	query  *livequery.Query[lookup, []views.Choice]
+	source *rows.Source
+	reads  reads
+}
+
+// lookup is one question of a combobox.
+type lookup rows.Lookup
+
+func (l lookup) scopeID() string { return l.Scope }
+
+// NewChoices defines a live query with a name, for labels of the type L. It shows, orders and searches them as a list does. The scope is
+// that of the table which has the reference.
+//
+//go:noinline
+func NewChoices[L any, S ~string](name string, scope Scope[S], source Source) *Choices[S] {
+	choices := newChoices(name, reflect.TypeFor[L](), withoutType(scope), source)
+	return &Choices[S]{choices.query, choices}
+}
+
+func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *untypedChoices {
+	source := &rows.Source{
+		Table: s.Table, Label: s.Label, LabelType: label, Detail: s.Detail, KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key),
+		InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
+	}
+	tables := reads{s.Table: ""}
+	if scope.column != "" && !s.IsShared && s.Where == "" {
+		source.InScope, tables[s.Table] = statement.Quote(s.Table)+"."+statement.Quote(scope.column)+" = ?", scope.column
+	}
+	tables.add(s.Reads)
+	query := livequery.New(name, func(ctx context.Context, tx *sql.Tx, l lookup) ([]views.Choice, error) {
+		return source.Offer(ctx, tx, rows.Lookup(l))
+	})
+	follow(query, tables, scope)
+	return &untypedChoices{query, source, tables}
+}
+
+func (c *Choices[S]) untyped() *untypedChoices { return c.choices }
+
+// Readers returns the rule for who may see the choices of a scope. It is like [List.Readers].
+func (c *Choices[S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
+	return readers(c.Query, ruleWithoutType(may))
+}
+
+// Check returns a message for a field whose id is neither empty nor among the choices of a scope. Insert and Update call it for the
+// References of a Def.
+func (c *Choices[S]) Check(ctx context.Context, tx *sql.Tx, scope S, field, id string) error {
+	return c.choices.source.Check(ctx, tx, string(scope), field, id)
+}
+
+// In returns what a combobox offers in a scope. It reads with the rights of the viewer, so a component that has it must be PerViewer.
+func (c *Choices[S]) In(scope S) views.FirstChoices {
+	return offer{c.Query, string(scope)}
+}
+
+// offer implements views.FirstChoices.
+type offer struct {
+	query *livequery.Query[lookup, []views.Choice]
+	scope string
+}
+
+func (o offer) First(ctx context.Context, limit int) ([]views.Choice, error) {
+	return o.Search(ctx, "", limit)
+}
+
+func (o offer) Search(ctx context.Context, text string, limit int) ([]views.Choice, error) {
+	return views.Read(ctx, o.query.With(lookup{Scope: o.scope, Text: text, Limit: limit}))
+}
+
+func (o offer) Label(ctx context.Context, id string) (string, error) {
+	found, err := views.Read(ctx, o.query.With(lookup{Scope: o.scope, ID: id, Limit: 1}))
+	if len(found) == 0 {
+		return "", err
+	}
+	return found[0].Label, nil
+}

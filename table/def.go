@@ -1,0 +1,177 @@
+package table
+
+import (
+	"maps"
+	"net/http"
+	"reflect"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+// Scope says to whom the rows of a table belong, such as a user or a team, whose id is an S. A program defines each scope once, for all
+// its tables. With the zero Scope, all users share all rows.
+type Scope[S ~string] struct {
+	// Column has the id in each table. No form can set it. The empty id has no rows, and cannot get any.
+	Column string
+	// Of returns the id for a request. A Scope with a Column needs it.
+	Of func(*http.Request) S
+	// RuleReads has the tables that the rules of this scope read, such as that of a team's members, in the form of Def.Reads. Open pages
+	// lose a right together with its row: see livequery.Query.RuleReads.
+	RuleReads map[string]string
+	// Locale may be nil, for English.
+	Locale *Locale
+}
+
+// Def describes a table. It has the columns id, which is a text, and created, which is a bigint, unless it is Existing. Its other columns
+// are the fields of a struct:
+//
+//	Phone string `json:"phone" db:"phone" fieldtag:"line,search,sort,export"`
+//
+// The tag db has the name of the column, or an SQL expression such as c.name, which is only read, or "-" for a field that is not stored.
+// A field that is only read needs the tag form:"server". The tag fieldtag has any of these words:
+//
+//	title   names the row in lists and messages; exactly one field has it
+//	line    a string without line breaks; its spaces are joined, and invisible characters around it are removed
+//	text    a string with line breaks; blank space around it is removed
+//	null    the empty string is stored as NULL
+//	read    Insert and Update leave the column to the database, and to Set
+//	search  the list's search looks here
+//	sort    the list can be sorted by the field's name in JSON; the tag order can give other SQL for that
+//	export  the CSV has the column, under the tag label or else the name in JSON
+//
+// The column of an actors.File is "text REFERENCES stored_files", and needs an index. See [FileEdit] too.
+//
+// If a unique index is named TABLE_unique_COLUMN and ends with that column, the message about a taken value stands at the column's field.
+type Def struct {
+	Name, Alias string
+	Joins       []string   // LEFT JOINs for the expressions
+	Enums       Enums      // are sorted in the order of their values
+	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
+	Lines       Lines      // are read and stored with their row
+
+	// Reads has the tables that joins, expressions and filters read, apart from those of References and Lines. The value is the table's
+	// column with the scope's id, or "" if rows of other scopes are read too. If a table is missing, the live queries fail in tests.
+	Reads map[string]string
+
+	// Parent is the name in JSON of the reference that makes the table a tree. Update and Set refuse to put a row below itself.
+	// The default is parent_id, if that refers to this table. "-" allows cycles.
+	Parent string
+
+	// Existing is nil for a table with the columns id and created.
+	Existing *Existing
+}
+
+// Enums has the possible values of fields, by their names in JSON.
+type Enums map[string][]string
+
+// References has the rows to which fields can refer, by their names in JSON.
+type References map[string]AnyChoices
+
+// Lines has the tables whose rows are edited in the form of their parent, by the name in JSON of the parent's slice:
+//
+//	Lines []InvoiceLine `json:"lines" db:"-"`
+//
+// Read, Lock and Update fill that slice, and Insert and Update store it unless it is nil. In a row of a [Query] it is nil.
+type Lines map[string]*LineTable
+
+// LineTable is a table of [Lines].
+type LineTable struct {
+	row          reflect.Type
+	parentColumn string
+	def          Def
+}
+
+// NewLines defines a table in which a column has the id of the parent. It also has the integer column position, and the column of the
+// parent's scope. The field for its id must not have form:"server", because the form sends it.
+func NewLines[T any](parentColumn string, def Def) *LineTable {
+	return &LineTable{reflect.TypeFor[T](), parentColumn, def}
+}
+
+// Existing describes a table that other programs use too. It needs neither id nor created. Reading accepts whatever those programs have
+// stored, and nothing is written that the user has not entered.
+//
+// If the name of a column is no identifier, the tag db has it in double quotes. The tag fieldtag can have these words too:
+//
+//	key      has the id of the row; exactly one string field has it
+//	once     Update leaves the column as it is
+//	default  Insert leaves the column to the database if the field is empty
+//	utc      a time is in UTC, and its column has a zone
+//	padded   the spaces at the end of a char(n) are not read
+//	real     the column is a float of 32 bits
+type Existing struct {
+	Key KeyType
+	// MakesKeys lets Insert take the highest integer plus 1, or a random UUID. Otherwise the database assigns the key, or a field has it.
+	MakesKeys bool
+	// Fill has SQL for the columns that a new row needs and that no field has, by the names of the columns.
+	Fill map[string]string
+	// Constraints has the field to which the message of a check or a unique index belongs, by the name that PostgreSQL reports.
+	Constraints map[string]string
+	// AllowsCascade lets Delete run the ON DELETE actions of other tables, which delete or change their rows.
+	AllowsCascade bool
+}
+
+// KeyType is the type of the primary key of an [Existing] table. In Go, the id of each row is a string that fits into an address.
+type KeyType int
+
+// The types of keys.
+const (
+	IntegerKey = KeyType(statement.IntegerKey)
+	UUIDKey    = KeyType(statement.UUIDKey)
+	TextKey    = KeyType(statement.TextKey) // its id has ~2F in place of a slash, and so on
+)
+
+// FileEdit is what a form sends beside a file. Each field for a file needs one, whose name in JSON ends with _edit:
+//
+//	Scan     actors.File    `json:"scan" db:"scan"`
+//	ScanEdit table.FileEdit `json:"scan_edit" db:"-"`
+type FileEdit struct {
+	Seen   string `json:"seen"`   // is ignored; a page of release 0.6 sends it, and would be refused without this field
+	Remove string `json:"remove"` // the Digest of the stored file, if the user wants to remove it
+}
+
+// forRows returns the Def for the engine, with a struct.
+func (d Def) forRows(row reflect.Type) rows.Def {
+	def := rows.Def{
+		Row: row, FileEdit: reflect.TypeFor[FileEdit](),
+		Name: d.Name, Alias: d.Alias, Joins: strings.Join(d.Joins, "\n"), Enums: d.Enums, Parent: d.Parent,
+		References: map[string]*rows.Source{}, Lines: map[string]rows.Def{},
+	}
+	for field, choices := range d.References {
+		def.References[field] = choices.untyped().source
+	}
+	for field, lines := range d.Lines {
+		line := lines.def.forRows(lines.row)
+		line.ParentColumn = lines.parentColumn
+		def.Lines[field] = line
+	}
+	if e := d.Existing; e != nil {
+		def.Existing = &rows.Existing{
+			Key: statement.KeyType(e.Key), MakesKeys: e.MakesKeys, Fill: e.Fill, Constraints: e.Constraints, AllowsCascade: e.AllowsCascade,
+		}
+	}
+	return def
+}
+
+// listReads returns the tables that a list reads. It has those of the lines, because an expression may add them up.
+func (d Def) listReads(scopeColumn string) reads {
+	all := reads{d.Name: scopeColumn}
+	all.add(d.Reads)
+	for choices := range maps.Values(d.References) {
+		all.add(choices.untyped().reads)
+	}
+	for lines := range maps.Values(d.Lines) {
+		all.add(reads{lines.def.Name: scopeColumn})
+	}
+	return all
+}
+
+// rowReads returns the tables that one row reads with its lines.
+func (d Def) rowReads(scopeColumn string) reads {
+	all := d.listReads(scopeColumn)
+	for lines := range maps.Values(d.Lines) {
+		all.add(lines.def.listReads(scopeColumn))
+	}
+	return all
+}

@@ -1,0 +1,108 @@
+package table
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/table/internal/csvimport"
+	"github.com/lockstep-go/lockstep/table/internal/importpage"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+// Import adds the rows of a CSV file to a table. It decodes and validates each as a form does, shows the user the result, and then stores
+// the rows with [Rows.Insert] in a job. [NewImport] makes one. Put it into Config.Imports, and serve it with [Engine.MountImport].
+type Import interface {
+	// Under says that a parameter of the list's path, if it has one, is the id for the reference with a name in JSON. Rows with nothing
+	// in that column then get this id. It returns the import. Call it where the import is defined.
+	Under(parameter, field string) Import
+
+	list() *importpage.List
+}
+
+// NewImport defines an import. Its name is like that of a live query, and is stored with each uploaded file. Its pages show the label as
+// the name of the list. The function may decides who can import into a scope, and is asked again before each batch of rows.
+//
+//go:noinline
+func NewImport[T any, S ~string](name, label string, t *Table[T, S], may func(ctx context.Context, scope S) error) Import {
+	return newImport(name, label, t.table, ruleWithoutType(may), func(texts url.Values, o web.DecodeOptions) (any, []actors.Problem, error) {
+		row, problems, err := web.Decode[T](texts, o)
+		return &row, problems, err
+	})
+}
+
+func newImport(name, label string, t *untypedTable, may scopeRule, decode rows.Decode) Import {
+	if may == nil {
+		panic(fmt.Sprintf("table: the import %s needs a function that decides who may import", name))
+	}
+	query := livequery.New("csv_import_of_"+name, csvimport.ReadView)
+	follow(query, reads{"csv_imports": "", "csv_import_problems": ""}, t.scope)
+	query.Key("csv_imports", "user_id").Key("csv_import_problems", "import_id")
+	return listImport{importpage.NewList(importpage.List{
+		Name: name, Label: label, Query: query, May: may, ScopeOf: t.scopeOf,
+		Rows: func(scope string) *rows.Importer { return t.In(scope).Importer(decode) },
+	})}
+}
+
+// listImport implements Import.
+type listImport struct {
+	pages *importpage.List
+}
+
+func (i listImport) list() *importpage.List { return i.pages }
+
+func (i listImport) Under(parameter, field string) Import {
+	if !i.pages.Rows("").IsReference(field) {
+		panic(fmt.Sprintf("table: the import %s is Under %q, which is not among the References of its table", i.pages.Name, field))
+	}
+	i.pages.Parents = append(i.pages.Parents, importpage.Parent{Parameter: parameter, Field: field})
+	return i
+}
+
+// Router is a chi.Router or an *http.ServeMux.
+type Router interface {
+	Handle(pattern string, handler http.Handler)
+}
+
+// MountImport serves the pages of an import at the path of a list with /import at its end, and below that. The path can have parameters.
+// Call it for each route that shows the list, behind the same middleware. It panics if Config.Imports lacks the import.
+func (e *Engine) MountImport(router Router, live *web.Live, path string, imp Import) {
+	list := imp.list()
+	if e.cfg.importNamed(list.Name) != list {
+		panic(fmt.Sprintf("table: the import %s is mounted, but is not in Config.Imports", list.Name))
+	}
+	pages := &importpage.Pages{List: list, Live: live, DB: e.cfg.DB, Files: e.cfg.Files, Engine: e.imports, UserID: e.cfg.UserID, Frame: e.cfg.Frame}
+	for pattern, handler := range pages.Routes(path) {
+		router.Handle(pattern, handler)
+	}
+}
+
+// Rows implements csvimport.Host. It asks the list's rule about the import's user, as that user is now.
+func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *rows.Importer, error) {
+	list := h.cfg.importNamed(ref.Resource)
+	if list == nil {
+		return nil, nil, csvimport.ErrUnknownResource
+	}
+	ctx, err := h.cfg.AsUser(ctx, ref.UserID)
+	if err == nil {
+		err = list.May(ctx, ref.Scope)
+	}
+	if isRefusal(err) {
+		err = actors.ErrUnauthorized
+	}
+	return ctx, list.Rows(ref.Scope), err
+}
+
+// isRefusal reports whether the error of a rule is its decision, and no failure.
+func isRefusal(err error) bool {
+	if refusal, ok := errors.AsType[*web.Error](err); ok {
+		return refusal.Status < http.StatusInternalServerError
+	}
+	_, isRejected := errors.AsType[*actors.Rejected](err)
+	return isRejected || errors.Is(err, actors.ErrNotFound)
+}

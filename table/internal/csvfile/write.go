@@ -1,0 +1,99 @@
+package csvfile
+
+import (
+	"regexp"
+	"strings"
+	"sync"
+
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+)
+
+// BOM begins a file, and tells Excel that it is in UTF-8.
+const BOM = "\uFEFF"
+
+var (
+	// formula matches a text that a spreadsheet would run, or take for an error such as #N/A, or whose apostrophe it would drop.
+	formula = regexp.MustCompile(`^[\s\p{Z}\x00]*(?:[-+=@'−－＋＝＠]|#N/A|#[A-Z/0]+[!?])`)
+	// innerFormula matches where a formula would begin within a text, if a spreadsheet expects another separator than the file has.
+	// It then ignores the quotation marks around the text, and also ends the row at a line break.
+	innerFormula = regexp.MustCompile(innerCell + `([=＝])`)
+	// innerSign matches where only Excel would begin one. Lists, phone numbers and addresses have such signs, so they count only in a text
+	// that matches mayCall: it could call a function or a program, or lead the formula on into the next cell.
+	innerSign = regexp.MustCompile(innerCell + `([-+@−－＋＠])`)
+	mayCall   = regexp.MustCompile(`[(（|!"]|[-+*/&^<>=@][\s\p{Z}]*$`)
+)
+
+// innerCell matches a separator, and what a spreadsheet skips after it.
+const innerCell = `([,;|\t\r\n][\s\p{Z}\x00"]*)`
+
+// Dialect is how the spreadsheets of a language read a file. It is safe for concurrent use.
+type Dialect struct {
+	Separator rune
+
+	locale *locale.Locale
+	// converted matches a text of which a spreadsheet would make a number, a date or a truth value: 007, 1e5, 3/4, Mar 4, true.
+	converted func() *regexp.Regexp
+}
+
+// DialectOf returns the dialect of a locale. Excel expects semicolons if numbers are like 1234,50 or the Swiss 1’234.50.
+func DialectOf(l *locale.Locale) *Dialect {
+	d := &Dialect{Separator: ',', locale: l, converted: sync.OnceValue(func() *regexp.Regexp { return convertedIn(l) })}
+	if l.DecimalMark == "," || strings.ContainsAny(l.GroupMark, "'’") {
+		d.Separator = ';'
+	}
+	return d
+}
+
+func convertedIn(l *locale.Locale) *regexp.Regexp {
+	const months = `jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?`
+	const marchInGermanExcel = "mrz"
+	words := []string{months, marchInGermanExcel}
+	for _, word := range append(l.MonthNames(), l.Currency) {
+		if word != "" {
+			words = append(words, regexp.QuoteMeta(strings.TrimSuffix(word, ".")))
+		}
+	}
+	numeric := `(?:[\p{Nd}\s\p{Z}.,:/%()+\p{Sc}-]|\d['’]|\d[.,]?[etz]|[ap]m|` + strings.Join(words, "|") + `)` // a part of a number, a date or a time
+	truthValues := `true|false|` + regexp.QuoteMeta(l.Say(locale.TextTrue)) + `|` + regexp.QuoteMeta(l.Say(locale.TextFalse)) + `|wahr|falsch`
+	return regexp.MustCompile(`(?i)^(?:` + numeric + `*\p{Nd}` + numeric + `*|\s*(?:` + truthValues + `)\s*)$`)
+}
+
+// AppendRow appends the values of a row, and the end of its line. No cell can run as a formula, and a text stays a text.
+func (d *Dialect) AppendRow(file []byte, values ...any) []byte {
+	for i, value := range values {
+		if i > 0 {
+			file = append(file, string(d.Separator)...)
+		}
+		file = append(file, d.cellOf(value)...)
+	}
+	return append(file, "\r\n"...)
+}
+
+// cellOf also quotes semicolons and tabs, which package csv does not. Spreadsheets would split a cell there.
+func (d *Dialect) cellOf(value any) string {
+	text, kind := d.locale.Cell(value)
+	if kind == locale.Text && d.needsGuard(text) {
+		text = "'" + text
+	}
+	// An import drops each U+FEFF, which is invisible. It could not tell an added apostrophe from one that the user has typed.
+	text = innerFormula.ReplaceAllString(text, "${1}\uFEFF${2}")
+	if mayCall.MatchString(text) {
+		text = innerSign.ReplaceAllString(text, "${1}\uFEFF${2}")
+	}
+	if strings.ContainsAny(text, ",;\t\r\n\"") {
+		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
+	}
+	return text
+}
+
+func (d *Dialect) needsGuard(text string) bool {
+	return formula.MatchString(text) || d.converted().MatchString(text)
+}
+
+// Unguard removes the apostrophe that AppendRow puts before a text which a spreadsheet would run or convert. Any other one stays.
+func (d *Dialect) Unguard(cell string) string {
+	if text, ok := strings.CutPrefix(cell, "'"); ok && d.needsGuard(text) {
+		return text
+	}
+	return cell
+}

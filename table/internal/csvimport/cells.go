@@ -1,0 +1,94 @@
+package csvimport
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/tidy"
+)
+
+// The words for the two values of a checkbox, in lower case. Those of the locale count too.
+var (
+	yesWords = strings.Fields("yes y true t on 1 x ✓ ✔ ☑ ja j wahr oui vrai sí si sì sim verdadero vero waar")
+	noWords  = strings.Fields("no n false f off 0 ☐ nein falsch non faux não falso nee onwaar")
+)
+
+// textFormula matches ="007", with which some programs keep a spreadsheet from converting a text.
+var textFormula = regexp.MustCompile(`^="([^"]*)"$`)
+
+var betweenWords = regexp.MustCompile(`(\pL)[-_ ]+`)
+
+// unwrap removes what only protects a cell from a spreadsheet.
+func unwrap(d *csvfile.Dialect, cell string) string {
+	if strings.HasPrefix(cell, "=") {
+		return textFormula.ReplaceAllString(cell, "$1")
+	}
+	return d.Unguard(cell)
+}
+
+// cellOf returns the cell of a row for a field, or "" if the file has none.
+func (imp Import) cellOf(row csvfile.Row, field string) string {
+	if i := slices.Index(imp.Fields, field); i >= 0 && i < len(row.Cells) {
+		return row.Cells[i]
+	}
+	return ""
+}
+
+// textOf returns what a user would enter into the form for a field's cell. For a reference, that is the label.
+func (r run) textOf(row csvfile.Row, f rows.ImportField) string {
+	imp, l := r.imp, r.into.Locale
+	cell := unwrap(r.into.Dialect, imp.cellOf(row, f.Name))
+	if csvfile.IsBlank(cell) {
+		return ""
+	}
+	column := imp.Columns[slices.Index(imp.Fields, f.Name)]
+	switch {
+	case f.Kind == locale.Number:
+		return numberForForm(narrow(cell), column.Numbers.or(imp.Numbers), l.Language)
+	case f.Kind == locale.Date:
+		return dateForForm(narrow(cell), column.Dates.or(imp.Dates), r.months)
+	case f.Kind == locale.YesNo:
+		return yesNoForForm(l, cell)
+	case f.Values != nil:
+		return enumValue(l, cell, f.Values)
+	}
+	return cell
+}
+
+func yesNoForForm(l *locale.Locale, cell string) string {
+	switch word := strings.TrimSuffix(caseless(cell), "\uFE0F"); {
+	case word == caseless(l.Say(locale.TextYes)), word == caseless(l.Say(locale.TextTrue)):
+		return "true"
+	case word == caseless(l.Say(locale.TextNo)), word == caseless(l.Say(locale.TextFalse)):
+		return "false"
+	case slices.Contains(yesWords, word):
+		return "true"
+	case slices.Contains(noWords, word):
+		return "false"
+	}
+	return cell
+}
+
+// enumValue returns the only value that a cell names, such as on_hold for "On hold", or else the cell.
+func enumValue(l *locale.Locale, cell string, values []string) string {
+	if slices.Contains(values, cell) {
+		return cell
+	}
+	for _, spell := range []func(string) string{tidy.Words, caseless, joined} {
+		wanted := spell(cell)
+		fitting := slices.DeleteFunc(slices.Clone(values), func(v string) bool { return spell(v) != wanted && spell(l.LabelOf(v)) != wanted })
+		if len(fitting) == 1 {
+			return fitting[0]
+		}
+	}
+	return cell
+}
+
+// joined removes what separates words, but not the minus of -1.
+func joined(text string) string {
+	return betweenWords.ReplaceAllString(caseless(text), "$1")
+}

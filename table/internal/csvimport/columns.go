@@ -1,0 +1,169 @@
+package csvimport
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/tidy"
+)
+
+const (
+	maxSamples = 3
+	// maxShown is the number of characters after which a page cuts a head or a cell.
+	maxShown = 100
+)
+
+// remark matches the end of "Price (USD)".
+var remark = regexp.MustCompile(`\s*[(\[][^()\[\]]*[)\]]\W*$`)
+
+// Column is a column of the file.
+type Column struct {
+	Head    string   `json:"head"`
+	Samples []string `json:"samples"` // its first different cells; none if the column is empty
+	Dates   Clues    `json:"dates"`
+	Numbers Clues    `json:"numbers"`
+}
+
+func newColumns(d *csvfile.Dialect, heads []string) []Column {
+	columns := make([]Column, len(heads))
+	for i, head := range heads {
+		columns[i].Head = shown(d.Unguard(head))
+	}
+	return columns
+}
+
+// observe learns from a cell of the column. It looks for clues of each kind, because the user can match the column to any field.
+func (c *Column) observe(d *csvfile.Dialect, cell string) {
+	if csvfile.IsBlank(cell) {
+		return
+	}
+	cell = unwrap(d, cell)
+	if len(c.Samples) < maxSamples && !slices.Contains(c.Samples, shown(cell)) {
+		c.Samples = append(c.Samples, shown(cell))
+	}
+	if len(cell) <= maxShown && strings.ContainsAny(cell, ".,/-．，／") && strings.ContainsFunc(cell, unicode.IsDigit) {
+		cell = narrow(cell)
+		c.Dates.observeDate(cell)
+		c.Numbers.observeNumber(cell)
+	}
+}
+
+// IsUnused reports whether a column has neither a head nor a cell.
+func (c Column) IsUnused() bool {
+	return c.Head == "" && len(c.Samples) == 0
+}
+
+// ColumnName returns the head of the column at an index, or its letters in a spreadsheet if it has none.
+func (imp Import) ColumnName(l *locale.Locale, index int) string {
+	if head := imp.Columns[index].Head; head != "" {
+		return head
+	}
+	var letters string
+	for n := index + 1; n > 0; n = (n - 1) / 26 {
+		letters = string(rune('A'+(n-1)%26)) + letters
+	}
+	return l.Say(textColumn, "{letters}", letters)
+}
+
+// shown returns a short text of one line, which both databases can store.
+func shown(cell string) string {
+	text := []rune(tidy.Words(cell))
+	if len(text) > maxShown {
+		return string(text[:maxShown]) + "…"
+	}
+	return string(text)
+}
+
+// heads are the names that the columns of a file can have for a table.
+type heads struct {
+	fields   []rows.ImportField
+	exported []string
+}
+
+func headsOf(into *rows.Importer) heads {
+	return heads{fields: into.Fields(), exported: into.Exported()}
+}
+
+// spellings simplify a name, each more than the one before.
+var spellings = []func(string) string{
+	caseless,
+	bare,
+	func(name string) string { return bare(remark.ReplaceAllString(name, "")) },
+}
+
+// Has implements csvfile.Heads.
+func (h heads) Has(head string) bool {
+	return len(head) <= 4*maxShown && slices.ContainsFunc(spellings, func(spell func(string) string) bool {
+		return h.isExported(head, spell) || slices.ContainsFunc(h.fields, func(f rows.ImportField) bool { return isNamed(f, head, spell) })
+	})
+}
+
+func (h heads) isExported(head string, spell func(string) string) bool {
+	return slices.ContainsFunc(h.exported, func(name string) bool { return spell(name) == spell(head) })
+}
+
+func isNamed(f rows.ImportField, head string, spell func(string) string) bool {
+	head = spell(head)
+	return head != "" && slices.ContainsFunc([]string{f.Label, f.Name, f.Column}, func(name string) bool { return spell(name) == head })
+}
+
+// match returns the field of each column, or "". If two columns fit a field equally well, neither gets it, and the user chooses.
+func (h heads) match(columns []Column) []string {
+	matched := make([]string, len(columns))
+	isSettled := make([]bool, len(columns))
+	open := slices.Clone(h.fields)
+	for _, spell := range spellings {
+		open = slices.DeleteFunc(open, func(f rows.ImportField) bool {
+			var fitting []int
+			for i, column := range columns {
+				if !isSettled[i] && isNamed(f, column.Head, spell) {
+					fitting, isSettled[i] = append(fitting, i), true
+				}
+			}
+			if len(fitting) == 1 {
+				matched[fitting[0]] = f.Name
+			}
+			return len(fitting) > 0
+		})
+		for i, column := range columns { // a computed column such as "Price (gross)" must not fill the field Price
+			isSettled[i] = isSettled[i] || h.isExported(column.Head, spell)
+		}
+	}
+	return matched
+}
+
+// withKeys marks the references whose column has a head like boss_id, and not the label Boss. Its cells are keys.
+func (imp Import) withKeys(fields []rows.ImportField) []rows.ImportField {
+	fields = slices.Clone(fields)
+	for i, f := range fields {
+		if column := slices.Index(imp.Fields, f.Name); f.IsReference && column >= 0 {
+			head := caseless(imp.Columns[column].Head)
+			if head != caseless(f.Label) && (head == caseless(f.Column) || bare(head) == bare(f.Name)) {
+				fields[i] = f.WithKeys()
+			}
+		}
+	}
+	return fields
+}
+
+// caseless removes the differences of case, spaces and apostrophes.
+func caseless(text string) string {
+	return strings.ReplaceAll(strings.ToLower(tidy.Words(text)), "’", "'")
+}
+
+// bare leaves only the letters and digits of a name, without accents: "E-Mail*" becomes "email".
+func bare(name string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, norm.NFKD.String(name))
+}

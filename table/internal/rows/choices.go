@@ -1,0 +1,190 @@
+package rows
+
+import (
+	"context"
+	"database/sql"
+	"reflect"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/search"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+var textNoChoice = texts.New("This no longer exists. Choose another.")
+
+// Source has the rows to which a field can refer.
+type Source struct {
+	Table, Label, Detail string
+	LabelType            reflect.Type
+	KeyColumn            string // with Key, of an existing table
+	Key                  statement.KeyType
+
+	InScope    string // the condition for the rows of a scope, whose id is ?, or "" for all rows
+	NeedsScope bool   // the empty id has no choices
+	Locale     *locale.Locale
+}
+
+// Lookup is one question of a combobox.
+type Lookup struct {
+	Scope string `json:"scope"`
+	ID    string // "" for any row
+	Text  string
+	Limit int
+}
+
+// Choice is a row of a Source.
+type Choice struct {
+	ID, Label string
+	Detail    string // is "" unless another choice of the same answer has the label too
+
+	cell string // the label as an export has it
+}
+
+// FullLabel returns the label with its detail.
+func (c Choice) FullLabel() string {
+	if c.Detail == "" {
+		return c.Label
+	}
+	return c.Label + " (" + c.Detail + ")"
+}
+
+// Offer answers a combobox.
+func (s *Source) Offer(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
+	found, err := s.find(ctx, tx, lookup)
+	var choices []views.Choice
+	for _, c := range found {
+		choices = append(choices, views.Choice{ID: c.ID, Label: c.FullLabel()})
+	}
+	return choices, err
+}
+
+// Check refuses a field whose id is neither empty nor among the choices of a scope.
+func (s *Source) Check(ctx context.Context, tx *sql.Tx, scope, field, id string) error {
+	if id == "" {
+		return nil
+	}
+	found, err := s.find(ctx, tx, Lookup{Scope: scope, ID: id, Limit: 1})
+	if err == nil && len(found) == 0 {
+		return errNoChoice(s.Locale, field)
+	}
+	return err
+}
+
+func errNoChoice(l *locale.Locale, field string) error {
+	return actors.RejectField(field, "unknown", l.Say(textNoChoice))
+}
+
+func (s *Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) (found []Choice, err error) {
+	switch q := s.query(lookup); {
+	case s.NeedsScope && lookup.Scope == "":
+	case lookup.Text == "":
+		found, err = s.read(ctx, tx, q, lookup.Limit)
+	case s.LabelType == reflect.TypeFor[string]():
+		found, err = s.searchStored(ctx, tx, q, lookup)
+	default:
+		found, err = s.searchShown(ctx, tx, q, lookup)
+	}
+	dropNeedlessDetails(found)
+	return found, err
+}
+
+// query selects the id, the label and the detail of the rows that a lookup may find.
+func (s *Source) query(lookup Lookup) statement.Query {
+	order, detail := s.Label, "NULL"
+	if isText(s.LabelType) {
+		order = textOrder(s.Label)
+	}
+	if s.Detail != "" {
+		detail = s.Detail
+	}
+	table := statement.Quote(s.Table)
+	q := statement.Query{Select: "id", From: table, ID: "id", Order: " ORDER BY " + order + ", id"}
+	if s.Key != 0 {
+		q.ID = statement.Quote(s.KeyColumn)
+		q.Select, q.Order = "CAST("+q.ID+" AS text)", " ORDER BY "+order+", "+table+"."+q.ID
+		q.Where(q.ID + " IS NOT NULL")
+	}
+	q.Select += ", " + s.Label + ", " + detail
+	if s.InScope != "" {
+		q.Where(s.InScope, lookup.Scope)
+	}
+	if lookup.ID != "" {
+		q.WhereKey(s.Key, lookup.ID)
+	} else {
+		q.Where(order + " IS NOT NULL")
+	}
+	return q
+}
+
+// searchStored lets the database search. It asks for exact matches apart, so that many "Black tea" do not hide "Tea".
+func (s *Source) searchStored(ctx context.Context, tx *sql.Tx, q statement.Query, lookup Lookup) ([]Choice, error) {
+	search.Where(&q, lookup.Text, s.Label)
+	found, err := s.read(ctx, tx, q, lookup.Limit)
+	if err != nil || len(found) <= 1 {
+		return found, err
+	}
+	// Without the CASE, PostgreSQL would simplify the labels of all rows, and not only of those that the search has found.
+	q.Where("CASE WHEN "+q.Condition()+" THEN "+search.SimplifySQL+"("+s.Label+") = ? END", search.Simplify(lookup.Text))
+	exact, err := s.read(ctx, tx, q, lookup.Limit)
+	return exactFirst(exact, found, lookup.Limit), err
+}
+
+// searchShown reads all labels, because users search for what they see, such as "Mar 4", and only Go knows that text.
+func (s *Source) searchShown(ctx context.Context, tx *sql.Tx, q statement.Query, lookup Lookup) ([]Choice, error) {
+	var exact, found []Choice
+	matches, whole := search.Matcher(lookup.Text), search.Simplify(lookup.Text)
+	err := q.Each(ctx, tx, "", func(result *sql.Rows) error {
+		c, err := s.scan(result)
+		switch {
+		case !matches(c.Label + " " + c.cell): // 12345 finds 12,345
+		case search.Simplify(c.Label) == whole || search.Simplify(c.cell) == whole:
+			exact = append(exact, c)
+		case len(found) < lookup.Limit:
+			found = append(found, c)
+		}
+		return err
+	})
+	return exactFirst(exact, found, lookup.Limit), err
+}
+
+func (s *Source) read(ctx context.Context, tx *sql.Tx, q statement.Query, limit int) (found []Choice, err error) {
+	err = q.Each(ctx, tx, statement.Limit(limit, 0), func(result *sql.Rows) error {
+		c, err := s.scan(result)
+		found = append(found, c)
+		return err
+	})
+	return found, err
+}
+
+func (s *Source) scan(result *sql.Rows) (Choice, error) {
+	var key string
+	var detail sql.NullString
+	target := reflect.New(reflect.PointerTo(s.LabelType)) // NULL leaves it nil
+	if err := result.Scan(&key, target.Interface(), &detail); err != nil {
+		return Choice{}, err
+	}
+	label := target.Elem().Interface()
+	cell, _ := s.Locale.Cell(label)
+	return Choice{ID: s.Key.IDOf(key), Label: s.Locale.Title(label), Detail: detail.String, cell: cell}, nil
+}
+
+func exactFirst(exact, found []Choice, limit int) []Choice {
+	found = slices.Concat(exact, slices.DeleteFunc(found, func(c Choice) bool { return slices.Contains(exact, c) }))
+	return found[:min(len(found), limit)]
+}
+
+func dropNeedlessDetails(choices []Choice) {
+	uses := map[string]int{}
+	for _, c := range choices {
+		uses[c.Label]++
+	}
+	for i, c := range choices {
+		if uses[c.Label] == 1 {
+			choices[i].Detail = ""
+		}
+	}
+}

@@ -1,0 +1,180 @@
+package rows
+
+import (
+	"cmp"
+	"database/sql"
+	"fmt"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+	"github.com/lockstep-go/lockstep/table/internal/storedfile"
+)
+
+// fieldtags are the words that table.Def and table.Existing explain.
+var fieldtags = []string{"title", "line", "text", "null", "read", "search", "sort", "export", "key", "once", "default", "utc", "padded", "real"}
+
+var columnName = regexp.MustCompile(`^[\pL_][\pL\d_]*$`)
+
+// column is a field of a struct that is read from the database.
+type column struct {
+	field reflect.StructField
+	name  string   // in JSON, in forms and in addresses
+	db    string   // a name or an expression
+	words []string // of the tag fieldtag
+
+	isExpression, isText bool
+	isManaged            bool // it is the id, or the time of creation
+
+	isLoose bool              // it is in an existing table, and may hold a value of another type
+	keyType statement.KeyType // of the id of an existing table, or of the existing table to which the column refers
+}
+
+// columnsOf returns the columns of a struct, including those of the structs that it embeds.
+func columnsOf(row reflect.Type) ([]column, error) {
+	if row.Kind() != reflect.Struct {
+		return nil, fmt.Errorf("a row must be a struct, and not a %s", row)
+	}
+	var columns []column
+	for _, field := range reflect.VisibleFields(row) {
+		if !field.IsExported() || field.Anonymous || field.Tag.Get("db") == "-" {
+			continue
+		}
+		c := newColumn(field)
+		if err := c.checkTags(columns); err != nil {
+			return nil, fmt.Errorf("the field %s %w", field.Name, err)
+		}
+		columns = append(columns, c)
+	}
+	return columns, nil
+}
+
+func newColumn(field reflect.StructField) column {
+	name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+	db := strings.TrimSpace(field.Tag.Get("db"))
+	return column{
+		field:        field,
+		name:         cmp.Or(name, field.Name),
+		db:           db,
+		words:        strings.Fields(strings.ReplaceAll(field.Tag.Get("fieldtag"), ",", " ")),
+		isExpression: !columnName.MatchString(db),
+		isText:       isText(field.Type),
+		isManaged:    db == "id" || db == "created",
+	}
+}
+
+func (c column) checkTags(others []column) error {
+	if c.db == "" {
+		return fmt.Errorf(`needs the tag db:%q, or db:"-" if it is not stored`, strings.ToLower(c.name))
+	}
+	if _, ok := c.field.Tag.Lookup("fieldtag"); !ok && strings.Contains(strings.ToLower(string(c.field.Tag)), "fieldtag") {
+		return fmt.Errorf(`has the tags %s; write it like fieldtag:"line,search"`, c.field.Tag)
+	}
+	for _, other := range others {
+		if other.db == c.db && !other.is("key") || other.name == c.name && c.name != "-" {
+			return fmt.Errorf("has the same tag db or json as %s", other.field.Name)
+		}
+	}
+	for _, word := range c.words {
+		if !slices.Contains(fieldtags, word) {
+			return fmt.Errorf("has the unknown fieldtag %q; the words are %s", word, strings.Join(fieldtags, ", "))
+		}
+		if !c.isText && (word == "line" || word == "text" || word == "null") {
+			return fmt.Errorf("has the fieldtag %s, which is for a string and not for a %s", word, c.field.Type)
+		}
+	}
+	return nil
+}
+
+// isComparedWithID reports whether SQL has a condition like c.id = p.category_id, in either order.
+func (c column) isComparedWithID(lookups string) bool {
+	const equals = `\s*=\s*(?:\w+\.)?`
+	condition := regexp.MustCompile(`(?i)\b(?:id` + equals + c.db + `|` + c.db + equals + `id)\b`)
+	return condition.MatchString(strings.ReplaceAll(lookups, `"`, ""))
+}
+
+// valueType returns the field's type, or the type to which it points.
+func (c column) valueType() reflect.Type {
+	if c.field.Type.Kind() == reflect.Pointer {
+		return c.field.Type.Elem()
+	}
+	return c.field.Type
+}
+
+// isText reports whether a type is stored as a text. A date is a string only in Go, and scans itself.
+func isText(t reflect.Type) bool {
+	return t.Kind() == reflect.String && !reflect.PointerTo(t).Implements(reflect.TypeFor[sql.Scanner]())
+}
+
+func (c column) is(word string) bool {
+	return slices.Contains(c.words, word)
+}
+
+// isWritten reports whether Insert and Update take the column's value from the row.
+func (c column) isWritten() bool {
+	return !c.isExpression && !c.is("read") && !c.isManaged
+}
+
+// sql returns the column for a SELECT in which its table has an alias.
+func (c column) sql(alias string) string {
+	if c.isExpression {
+		return "(" + c.db + ")"
+	}
+	return alias + "." + statement.Quote(c.db)
+}
+
+// in returns the column's field in the struct to which row points.
+func (c column) in(row any) reflect.Value {
+	return reflect.ValueOf(row).Elem().FieldByIndex(c.field.Index)
+}
+
+// argument returns what the database gets for the field.
+func (c column) argument(row any) any {
+	field := c.in(row)
+	switch {
+	case c.is("null") && field.IsZero():
+		return nil
+	case c.keyType != 0:
+		key, _ := c.keyType.Stored(field.String()) // checkReferences has found its row
+		return key
+	case c.is("utc") && !field.IsZero():
+		return field.String() + utcOffset
+	case c.isText:
+		return field.String()
+	}
+	return field.Interface()
+}
+
+// scan reads the current row of a result, which has these columns. It reads NULL into a string as "".
+func scan(result *sql.Rows, columns []column, row any) error {
+	targets := make([]any, len(columns))
+	texts := make([]sql.NullString, len(columns))
+	for i, c := range columns {
+		targets[i] = c.in(row).Addr().Interface()
+		if file, isFile := targets[i].(*actors.File); isFile {
+			targets[i] = storedfile.Scanner{File: file}
+		} else if c.isLoose {
+			targets[i] = looseField{c, c.in(row)}
+		} else if c.isText {
+			targets[i] = &texts[i]
+		}
+	}
+	err := result.Scan(targets...)
+	for i, c := range columns {
+		if texts[i].Valid {
+			c.in(row).SetString(c.keyType.IDOf(texts[i].String))
+		}
+	}
+	return err
+}
+
+// scanAppend is scan for a new element of the slice to which into points.
+func scanAppend(result *sql.Rows, columns []column, into any) error {
+	slice := reflect.ValueOf(into).Elem()
+	slice.Grow(1)
+	slice.SetLen(slice.Len() + 1)
+	return scan(result, columns, slice.Index(slice.Len()-1).Addr().Interface())
+}

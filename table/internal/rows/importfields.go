@@ -1,0 +1,126 @@
+package rows
+
+import (
+	"net/url"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+	"github.com/lockstep-go/lockstep/table/internal/tidy"
+)
+
+// ImportField is a field that a cell can fill. The cell of a reference has the label of the other row.
+type ImportField struct {
+	Name, Label, Column string      // in JSON, for people, and in SQL
+	Kind                locale.Kind // of a reference, that of its label
+	Values              []string    // of an enum
+
+	TitlePart int // orders the fields of which the row's title consists, and is 0 for the others
+
+	IsExported, IsRequired        bool
+	IsReference, RefersToOwnTable bool
+	HasKeys                       bool // see WithKeys
+	IsFloat                       bool // it holds no exact digits
+
+	shown   reflect.Type      // of the field itself, or of the one with the label of its reference
+	keyType statement.KeyType // of the table to which it refers
+}
+
+// WithKeys returns a reference whose cells have the primary keys of stored rows in place of labels.
+func (f ImportField) WithKeys() ImportField {
+	f.HasKeys, f.Kind, f.IsFloat, f.RefersToOwnTable = true, locale.Text, false, false
+	return f
+}
+
+// Fields returns the fields that a cell can fill.
+func (im *Importer) Fields() []ImportField {
+	var fields []ImportField
+	empty := url.Values{}
+	for _, c := range im.rows.written {
+		if c.isFile() || c.name == "-" || c.field.Tag.Get("form") == "server" {
+			continue
+		}
+		f, shown := ImportField{Name: c.name, Column: c.db, Values: im.rows.def.Enums[c.name], keyType: c.keyType}, c
+		if source := im.rows.def.References[c.name]; source != nil {
+			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.rows.def.Name, im.labelColumn(c)
+		}
+		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.labelOf(shown), shown.valueType(), shown.is("export"), im.titlePart(c)
+		f.Kind, f.IsFloat = locale.KindOf(f.shown), reflect.Zero(f.shown).CanFloat()
+		if f.IsExported {
+			empty.Set(f.Name, "")
+		}
+		fields = append(fields, f)
+	}
+	row, _ := im.Decode(empty) // the check of the first row reports a type that panics
+	for i, f := range fields {
+		fields[i].IsRequired = row.HasProblem(f.Name)
+	}
+	return fields
+}
+
+// titlePart returns a number that orders the columns of the title, or 0 for another column. Of the expressions, it knows only the one
+// with which "lockstep generate --table" joins a first and a last name.
+func (im *Importer) titlePart(c column) int {
+	switch title := im.rows.title.db; {
+	case c.is("title"):
+		return 1
+	case strings.HasPrefix(title, "concat_ws(' ', "):
+		return strings.Index(title, c.sql(im.rows.def.Alias)) + 1
+	}
+	return 0
+}
+
+// labelColumn returns the column that shows a reference, such as category for category_id. Without one, it returns the reference.
+func (im *Importer) labelColumn(reference column) column {
+	i := slices.IndexFunc(im.rows.columns, func(c column) bool {
+		return c.isExpression && (c.name+"_id" == reference.name || im.rows.labelOf(c) == im.rows.labelOf(reference))
+	})
+	if i < 0 {
+		return reference
+	}
+	return im.rows.columns[i]
+}
+
+// Title returns the label that a combobox shows for an entry of a field: $1,234.50 for 1234.5. It returns an entry that it cannot read as
+// it is. If the field has keys, it returns the id.
+func (im *Importer) Title(f ImportField, entry string) string {
+	if f.HasKeys {
+		return f.keyType.IDOf(strings.TrimSpace(entry))
+	}
+	if f.Kind == locale.Text && !locale.IsValue(f.shown) {
+		return im.Locale.Title(tidy.Words(entry))
+	}
+	label := reflect.New(f.shown)
+	if !im.readLabel(label, entry) {
+		return entry
+	}
+	return im.Locale.Title(label.Interface())
+}
+
+// readLabel sets the value to which label points, and reports whether the entry is such a value.
+func (im *Importer) readLabel(label reflect.Value, entry string) bool {
+	switch reader := label.Interface().(type) {
+	case interface {
+		UnmarshalForm(text, language string) error
+	}:
+		return reader.UnmarshalForm(entry, im.Locale.Language) == nil
+	case interface{ UnmarshalText([]byte) error }:
+		return reader.UnmarshalText([]byte(entry)) == nil
+	}
+	number := string(im.Locale.ReadNumber(entry))
+	if label.Elem().CanFloat() {
+		float, err := strconv.ParseFloat(number, 64)
+		label.Elem().SetFloat(float)
+		return err == nil
+	}
+	digits, fraction, _ := strings.Cut(number, ".")
+	whole, err := strconv.ParseInt(digits, 10, 64)
+	if err != nil || strings.Trim(fraction, "0") != "" || !label.Elem().CanInt() {
+		return false
+	}
+	label.Elem().SetInt(whole)
+	return true
+}

@@ -1,0 +1,228 @@
+package rows
+
+// An import must know before it writes which rows a unique index would refuse. The database computes the index's own expressions for
+// those rows, so the check also follows an index that you add or change.
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"log/slog"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+// rowsPerUniqueQuery limits the parameters of a statement, for which the driver of SQLite needs quadratic time.
+const rowsPerUniqueQuery = 50
+
+// These statements return each unique index of the table $1, with its parts in parentheses and then its condition.
+const (
+	sqliteImportIndexes = `
+		SELECT i.name, coalesce(s.sql, (SELECT '(' || group_concat(format('"%w"', name)) || ')' FROM pragma_index_info(i.name))) AS definition
+		FROM pragma_index_list($1) i LEFT JOIN sqlite_schema s ON s.name = i.name AND s.type = 'index'
+		WHERE i."unique" ORDER BY 1`
+	postgresImportIndexes = `
+		SELECT indexrelid::regclass::text AS name,
+			(SELECT '(' || string_agg(pg_get_indexdef(indexrelid, n, true), ',' ORDER BY n) || ')' FROM generate_series(1, indnkeyatts) n)
+			|| coalesce(' WHERE ' || pg_get_expr(indpred, indrelid), '') AS definition
+		FROM pg_index WHERE indrelid = to_regclass(quote_ident($1)) AND indisunique ORDER BY 1`
+)
+
+var (
+	// indexTokens matches a comment, a text, a quoted name, a word, or any other character.
+	indexTokens    = regexp.MustCompile("(?s)--[^\n]*|/\\*.*?\\*/|'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|`[^`]*`|\\[[^\\]]*\\]|[\\pL\\pN_$]+|.")
+	indexDirection = regexp.MustCompile(`(?i)\s+(?:asc|desc)\s*$`)
+)
+
+// UniqueValue is the entry that one row would have in a unique index.
+type UniqueValue struct {
+	Row     int    // the position among the given rows
+	Field   string // at which a problem belongs
+	Entry   string // is equal for two rows that the index would not take together
+	IsTaken bool   // by a stored row
+}
+
+// importIndex is a unique index. Its parts and its condition are SQL that uses only the columns, and that of the scope.
+type importIndex struct {
+	name      string
+	parts     []string
+	condition string
+	columns   []column
+	field     string
+}
+
+// UniqueValues returns what the rows would add to the table's unique indexes.
+func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, isPostgres bool, rows []ImportedRow) ([]UniqueValue, error) {
+	indexes, err := im.readIndexes(ctx, db, isPostgres)
+	if err != nil {
+		return nil, fmt.Errorf("read the indexes of %s: %w", im.rows.def.Name, err)
+	}
+	var values []UniqueValue
+	for _, index := range indexes {
+		var positions []int
+		for i, row := range rows {
+			if !slices.ContainsFunc(index.columns, row.lacksValue) {
+				positions = append(positions, i)
+			}
+		}
+		for some := range slices.Chunk(positions, rowsPerUniqueQuery) {
+			err := im.uniqueQuery(index, rows, some).Each(ctx, db, "", func(result *sql.Rows) error {
+				v, err := index.scan(result)
+				if err == nil {
+					values = append(values, v)
+				}
+				return err
+			})
+			if err != nil {
+				// The index still refuses a row when it is stored.
+				slog.WarnContext(ctx, "an import cannot check an index", "table", im.rows.def.Name, "index", index.name, "error", err)
+				break
+			}
+		}
+	}
+	return values, nil
+}
+
+// lacksValue reports whether a field is wrong, or whether Insert leaves its column to the database.
+func (r ImportedRow) lacksValue(c column) bool {
+	return r.HasProblem(c.name) || c.isLeftToDatabase(r.row)
+}
+
+// readIndexes leaves out an index with a column that the database or Insert fills, such as the id.
+func (im *Importer) readIndexes(ctx context.Context, db statement.Querier, isPostgres bool) ([]importIndex, error) {
+	type definition struct {
+		Name string `db:"name"`
+		SQL  string `db:"definition"`
+	}
+	read := sqliteImportIndexes
+	if isPostgres {
+		read = postgresImportIndexes
+	}
+	definitions, err := ReadAll[definition](ctx, db, read, im.rows.def.Name)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := im.readColumnNames(ctx, db, isPostgres)
+	if err != nil {
+		return nil, err
+	}
+	var indexes []importIndex
+	for _, d := range definitions {
+		if index, ok := im.withColumns(parseImportIndex(d.Name, d.SQL), stored); ok {
+			indexes = append(indexes, index)
+		}
+	}
+	return indexes, nil
+}
+
+func (im *Importer) readColumnNames(ctx context.Context, db statement.Querier, isPostgres bool) ([]string, error) {
+	type name struct {
+		Name string `db:"name"`
+	}
+	read := `SELECT name FROM pragma_table_xinfo($1)`
+	if isPostgres {
+		read = `SELECT attname AS name FROM pg_attribute WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0`
+	}
+	found, err := ReadAll[name](ctx, db, read, im.rows.def.Name)
+	var names []string
+	for _, column := range found {
+		names = append(names, column.Name)
+	}
+	return names, err
+}
+
+// parseImportIndex reads what follows the first parenthesis of a definition.
+func parseImportIndex(name, definition string) importIndex {
+	index := importIndex{name: name, condition: "TRUE"}
+	tokens := indexTokens.FindAllString(definition, -1)
+	tokens = slices.DeleteFunc(tokens, func(token string) bool { return strings.HasPrefix(token, "--") || strings.HasPrefix(token, "/*") })
+	depth, start := 0, 0
+	for i, token := range tokens {
+		if depth == 1 && (token == "," || token == ")") {
+			index.parts = append(index.parts, indexDirection.ReplaceAllString(strings.Join(tokens[start:i], ""), ""))
+			start = i + 1
+		}
+		switch {
+		case token == "(":
+			if depth++; depth == 1 {
+				start = i + 1
+			}
+		case token == ")":
+			depth--
+		case depth == 0 && strings.EqualFold(token, "WHERE"):
+			index.condition = strings.Join(tokens[i+1:], "")
+			return index
+		}
+	}
+	return index
+}
+
+// withColumns adds the columns that an index names, and reports whether a row has the values of all of them. The field is that of the last part.
+func (im *Importer) withColumns(index importIndex, stored []string) (importIndex, bool) {
+	written := keep(im.rows.written, func(c column) bool { return !c.isFile() })
+	for _, token := range indexTokens.FindAllString(index.condition+" "+strings.Join(index.parts, " "), -1) {
+		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`[]")) }
+		if !slices.ContainsFunc(stored, isNamed) || isNamed(im.rows.scopeColumn) {
+			continue
+		}
+		i := slices.IndexFunc(written, func(c column) bool { return isNamed(c.db) })
+		if i < 0 {
+			return index, false
+		}
+		index.field = written[i].name
+		if !slices.ContainsFunc(index.columns, func(c column) bool { return c.name == index.field }) {
+			index.columns = append(index.columns, written[i])
+		}
+	}
+	return index, index.field != ""
+}
+
+// uniqueQuery computes the entries of the rows at some positions, and looks for each in the table. An entry with NULL equals no other.
+func (im *Importer) uniqueQuery(index importIndex, rows []ImportedRow, positions []int) statement.Query {
+	var q statement.Query
+	var names []string
+	var scope []any
+	if im.rows.scopeColumn != "" {
+		names, scope = []string{statement.Quote(im.rows.scopeColumn)}, []any{im.rows.scope}
+	}
+	for _, c := range index.columns {
+		names = append(names, statement.Quote(c.db))
+	}
+	// The first SELECT has no rows. It gives the names and the types of the table's columns to the others.
+	table := statement.Quote(im.rows.def.Name)
+	selects := []string{"SELECT 0 AS imported_row, " + strings.Join(names, ", ") + " FROM " + table + " WHERE FALSE"}
+	for _, position := range positions {
+		values := slices.Clone(scope)
+		for _, c := range index.columns {
+			values = append(values, c.argument(rows[position].row))
+		}
+		selects = append(selects, fmt.Sprintf("SELECT %d, %s", position, strings.Trim(q.BindList(values), "()")))
+	}
+	candidates := strings.Join(selects, " UNION ALL ")
+	var parts, equal, texts []string
+	for i, part := range index.parts {
+		name := fmt.Sprint("imported_part_", i)
+		parts, equal = append(parts, part+" AS "+name), append(equal, "("+part+") = "+name)
+		texts = append(texts, "CAST("+name+" AS text)")
+		q.Where(name + " IS NOT NULL")
+	}
+	q.Select = fmt.Sprintf("imported_row, (SELECT 1 FROM %s WHERE (%s) AND %s LIMIT 1) IS NOT NULL, %s",
+		table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
+	q.From = fmt.Sprintf("(SELECT imported_row, %s FROM (%s) AS %s WHERE %s) AS imported_parts", strings.Join(parts, ", "), candidates, table, index.condition)
+	return q
+}
+
+func (index importIndex) scan(rows *sql.Rows) (UniqueValue, error) {
+	v := UniqueValue{Field: index.field}
+	parts := make([]string, len(index.parts))
+	targets := []any{&v.Row, &v.IsTaken}
+	for i := range parts {
+		targets = append(targets, &parts[i])
+	}
+	err := rows.Scan(targets...)
+	v.Entry = fmt.Sprintf("%s %q", index.name, parts)
+	return v, err
+}

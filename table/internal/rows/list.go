@@ -1,0 +1,125 @@
+package rows
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"fmt"
+	"net/url"
+	"reflect"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/search"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+const (
+	maxSearch   = 100 // characters
+	rowsPerPage = 25
+	maxPage     = 10_000_000
+
+	// countedPages is where the count stops, from the current page on. Each change of a table reads each open list again, so a read must
+	// not visit all rows.
+	countedPages = 10
+	// searchedPages takes its place in a search, which reads many rows for each one that it counts.
+	searchedPages = 4
+)
+
+// State is what the addresses of all lists have.
+type State struct {
+	Search, Sort string
+	Page         int
+}
+
+// StateOf reads the query of an address. What it does not understand gets its default.
+func (t *Table) StateOf(address *url.URL) State {
+	query := address.Query()
+	text := []rune(strings.TrimSpace(strings.ReplaceAll(query.Get("q"), "\x00", "")))
+	page, _ := strconv.Atoi(query.Get("page"))
+	state := State{Search: string(text[:min(len(text), maxSearch)]), Page: min(max(page, 1), maxPage)}
+	if sort := query.Get("sort"); t.sorts[strings.TrimPrefix(sort, "-")] != "" {
+		state.Sort = sort
+	}
+	return state
+}
+
+// List is Select with the search and the order of a list.
+func (r *Rows) List(text, sort string) *Query {
+	q := r.Select()
+	q.sql.Order = r.orderBy(sort)
+	if searched := r.columnsWith("search"); len(searched) > 0 && !search.IsEmpty(text) {
+		q.isSearch = true
+		q.sql.WhereAny(func(either *statement.Query) { r.addSearch(either, text, searched) })
+	}
+	return q
+}
+
+// addSearch adds the conditions of which a found row meets one. An amount or a date is not stored as the list shows it, so a row also
+// matches if the whole search is such a value of it.
+func (t *Table) addSearch(either *statement.Query, text string, searched []column) {
+	var readable []string
+	for _, c := range searched {
+		cell := c.sql(t.def.Alias)
+		if stored := t.locale.Stored(text, c.valueType()); stored != "" {
+			// SQLite writes the float 12 as 12.0, and a time has more parts than the search.
+			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", cell), stored, stored+".0", stored+"%:%")
+		}
+		// Users do not see the digits of a Value that is stored as a number. In cents, 500 would find $25.00.
+		if !locale.IsValue(c.valueType()) || c.valueType().Kind() == reflect.String {
+			readable = append(readable, cell)
+		}
+	}
+	search.Where(either, text, readable...)
+}
+
+// Position is table.Position.
+type Position struct {
+	Number  int
+	PerPage int
+	Total   int
+	HasMore bool
+}
+
+// Page appends the rows of the page with a number, or of the last one if there is no such page.
+//
+// It first reads only ids, which an index has without the table and its joins. That one pass finds the page and counts the rows after it.
+func (q *Query) Page(ctx context.Context, tx *sql.Tx, number int, into any) (Position, error) {
+	counted := countedPages * rowsPerPage
+	if q.isSearch {
+		counted = searchedPages * rowsPerPage
+	}
+	number = min(max(number, 1), maxPage)
+	skipped := (number - 1) * rowsPerPage
+	shown := *q
+	shown.sql.Order = cmp.Or(q.sql.Order, q.table.orderBy(""))
+	onlyIDs := shown.sql
+	onlyIDs.Select = onlyIDs.ID
+	ids, err := statement.Values[any](ctx, tx, onlyIDs, statement.Limit(counted+1, skipped))
+	if err != nil {
+		return Position{}, err
+	}
+	if len(ids) == 0 && number > 1 {
+		last, err := q.countPages(ctx, tx)
+		if err != nil {
+			return Position{}, err
+		}
+		return q.Page(ctx, tx, min(last, number-1), into)
+	}
+	at := Position{Number: number, PerPage: rowsPerPage, Total: skipped + min(len(ids), counted), HasMore: len(ids) > counted}
+	if len(ids) == 0 {
+		return at, nil
+	}
+	ids = ids[:min(len(ids), rowsPerPage)]
+	shown.sql.WhereID(ids)
+	return at, shown.sql.Each(ctx, tx, statement.Limit(len(ids), 0), func(result *sql.Rows) error { return scanAppend(result, q.table.columns, into) })
+}
+
+// countPages visits all rows of a query.
+func (q *Query) countPages(ctx context.Context, tx *sql.Tx) (int, error) {
+	all := q.sql
+	all.Select, all.Order = "count(*)", ""
+	count, err := statement.Value[int](ctx, tx, all)
+	return (count + rowsPerPage - 1) / rowsPerPage, err
+}

@@ -1,0 +1,121 @@
+package rows
+
+import (
+	"context"
+	"database/sql"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+// maxNamedRows limits the rows that a message names for one table.
+const maxNamedRows = 3
+
+var (
+	textOneIsUsed   = texts.New("Nothing was deleted, because “{name}” is still used in {table}.")
+	textSomeAreUsed = texts.New("Nothing was deleted, because these are still used in {table}: {names}.")
+	textManyAreUsed = texts.New("Nothing was deleted, because these are still used in {table}: {names} and {count} more.")
+)
+
+// referrer is a table whose foreign keys keep rows from being deleted.
+type referrer struct {
+	Table  string `db:"table_name"`
+	From   string `db:"table_sql"`
+	Refers string `db:"refers_sql"` // a condition for its row under the alias referrer
+}
+
+// These statements find the referrers of the table $1 with the alias $2 in the catalog, which also knows the tables that have no Def.
+// If $3 is true, they include the foreign keys that would delete or change their rows.
+const (
+	sqliteReferrers = `
+		SELECT name AS table_name, format('"%w"', name) AS table_sql, group_concat(refers, ' OR ') AS refers_sql FROM (
+			SELECT t.name, group_concat(format('%s."%w" = referrer."%w"', $2, coalesce(k."to", c.name), k."from"), ' AND ') AS refers
+			FROM sqlite_schema t, pragma_foreign_key_list(t.name) k LEFT JOIN pragma_table_info($1) c ON c.pk = k.seq + 1
+			WHERE t.type = 'table' AND lower(k."table") = lower($1) AND ($3 OR k.on_delete IN ('NO ACTION', 'RESTRICT'))
+			GROUP BY t.name, k.id)
+		GROUP BY 1 ORDER BY 1`
+	postgresReferrers = `
+		SELECT t.relname AS table_name, t.oid::regclass::text AS table_sql, string_agg(DISTINCT refers, ' OR ') AS refers_sql
+		FROM pg_constraint k
+		JOIN pg_class t ON t.oid = coalesce(pg_partition_root(k.conrelid), k.conrelid)
+		CROSS JOIN LATERAL (
+			SELECT string_agg(format('%s.%I = referrer.%I', $2::text, referred.attname, a.attname), ' AND ') AS refers,
+				bool_and(has_column_privilege(t.oid, a.attname, 'SELECT')) AS is_readable
+			FROM unnest(k.conkey, k.confkey) AS pair (own, other)
+			JOIN pg_attribute a ON (a.attrelid, a.attnum) = (k.conrelid, pair.own)
+			JOIN pg_attribute referred ON (referred.attrelid, referred.attnum) = (k.confrelid, pair.other)) AS pairs
+		WHERE k.confrelid = to_regclass(quote_ident($1)) AND k.conparentid = 0
+			AND CASE WHEN k.confdeltype IN ('a', 'r') THEN is_readable ELSE $3 END
+		GROUP BY 1, 2 ORDER BY 1`
+)
+
+// explainUse returns the message for a delete that a foreign key has refused.
+func (r *Rows) explainUse(ctx context.Context, tx *sql.Tx, ids []string, refusal error) error {
+	if err := r.checkUnused(ctx, tx, ids); err != nil {
+		return err
+	}
+	return r.explain(refusal)
+}
+
+// checkUnused returns a message if a row with one of the ids is in use. It names the tables that use the rows, but none of their
+// rows, because the user may have no right to see those.
+func (r *Rows) checkUnused(ctx context.Context, tx *sql.Tx, ids []string) error {
+	referrers, err := r.referrers(ctx, tx)
+	if err != nil {
+		return err
+	}
+	var reasons []string
+	for _, by := range referrers {
+		titles, err := r.usedBy(ctx, tx, ids, by)
+		if err != nil {
+			return err
+		}
+		if len(titles) > 0 {
+			reasons = append(reasons, r.describeUse(titles, r.locale.LabelOf(by.Table)))
+		}
+	}
+	if len(reasons) == 0 {
+		return nil
+	}
+	return actors.Reject("in_use", strings.Join(reasons, " "))
+}
+
+func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) ([]referrer, error) {
+	read, err := statement.ByDatabase(ctx, tx, sqliteReferrers, postgresReferrers)
+	if err != nil {
+		return nil, err
+	}
+	refusesCascade := r.isExisting() && !r.def.Existing.AllowsCascade
+	return ReadAll[referrer](ctx, tx, read, r.def.Name, r.def.Alias, refusesCascade)
+}
+
+// usedBy returns the titles of the rows with one of the ids to which a row refers that is not deleted with them.
+func (r *Rows) usedBy(ctx context.Context, tx *sql.Tx, ids []string, by referrer) (titles []string, err error) {
+	q := r.among(ids...)
+	refers := "(" + by.Refers + ")"
+	if by.Table == r.def.Name {
+		refers += " AND " + r.id.sql("referrer") + " NOT IN " + q.BindIDs(r.keyType(), ids...)
+	}
+	q.Where("EXISTS (SELECT 1 FROM " + by.From + " AS referrer WHERE " + refers + ")")
+	q.Order = r.orderBy("")
+	err = q.Each(ctx, tx, "", func(result *sql.Rows) error {
+		row := r.newRow()
+		err := scan(result, r.columns, row)
+		titles = append(titles, r.Title(row))
+		return err
+	})
+	return titles, err
+}
+
+func (t *Table) describeUse(titles []string, table string) string {
+	names := t.locale.QuoteAll(titles[:min(len(titles), maxNamedRows)])
+	switch more := len(titles) - maxNamedRows; {
+	case len(titles) == 1:
+		return t.locale.Say(textOneIsUsed, "{name}", titles[0], "{table}", table)
+	case more > 0:
+		return t.locale.Say(textManyAreUsed, "{names}", names, "{count}", t.locale.Count(more), "{table}", table)
+	}
+	return t.locale.Say(textSomeAreUsed, "{names}", names, "{table}", table)
+}

@@ -1,0 +1,201 @@
+// Package rows is the engine of package table. It reads and writes the rows of a table as structs, whose type it knows only by reflection,
+// so that an application compiles nothing of it again for each table. A parameter named row is a pointer to such a struct.
+//
+// A [Table] is what a [Def] and the tags say, and uses no database. [Table.In] returns the [Rows] of one scope, which run the statements.
+// The methods have the contracts of their namesakes in package table.
+package rows
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+// Def is table.Def with its struct.
+type Def struct {
+	Row      reflect.Type
+	FileEdit reflect.Type // table.FileEdit
+
+	Name, Alias, Joins string
+	Enums              map[string][]string
+	References         map[string]*Source
+	Lines              map[string]Def
+	Parent             string
+	Existing           *Existing
+
+	ParentColumn string // only a table of lines has it
+}
+
+// Table is safe for concurrent use.
+type Table struct {
+	def         Def
+	scopeColumn string // "" if all users share the rows
+	locale      *locale.Locale
+	dialect     *csvfile.Dialect
+
+	columns   []column
+	written   []column // those of the columns that Insert and Update take from a row
+	id, title column
+	lines     []linesField
+	selected  string            // the SQL of all columns, in their order
+	sorts     map[string]string // SQL, by the name in JSON
+}
+
+// New returns an error that names the fix for a mistake in the Def or in a tag.
+func New(def Def, scopeColumn string, l *locale.Locale) (*Table, error) {
+	t := &Table{def: def, scopeColumn: scopeColumn, locale: l, dialect: csvfile.DialectOf(l), sorts: map[string]string{}}
+	for _, step := range []func() error{t.readColumns, t.findIDAndTitle, t.findLines, t.checkFileEdits, t.checkInputs, t.checkDef} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	var selected []string
+	for _, c := range t.columns {
+		selected = append(selected, c.sql(def.Alias))
+		if c.is("sort") {
+			t.sorts[c.name] = c.order(def)
+		}
+	}
+	t.selected = strings.Join(selected, ", ")
+	return t, nil
+}
+
+func (t *Table) readColumns() (err error) {
+	if t.def.Name == "" || !columnName.MatchString(t.def.Alias) {
+		return fmt.Errorf(`the Def needs a Name, and an Alias such as "p"; it has %q and %q`, t.def.Name, t.def.Alias)
+	}
+	if t.columns, err = columnsOf(t.def.Row); err != nil {
+		return err
+	}
+	if t.isExisting() {
+		t.adaptToExisting()
+	}
+	for i, c := range t.columns {
+		if source := t.def.References[c.name]; source != nil {
+			t.columns[i].keyType = source.Key
+		}
+	}
+	t.written = keep(t.columns, column.isWritten)
+	return nil
+}
+
+func (t *Table) findIDAndTitle() error {
+	titles := t.columnsWith("title")
+	if len(titles) != 1 {
+		return fmt.Errorf("one field needs the fieldtag title, and %d have it", len(titles))
+	}
+	ids := keep(t.columns, func(c column) bool { return c.isManaged && (c.is("key") || c.db == "id") && c.isText })
+	if len(ids) == 0 {
+		return errors.New(`one string field needs the tag db:"id", or the fieldtag key if the table is Existing`)
+	}
+	t.id, t.title = ids[0], titles[0]
+	return nil
+}
+
+func (t *Table) checkInputs() error {
+	lookups := []string{t.def.Joins}
+	for _, c := range t.columns {
+		if c.isExpression {
+			lookups = append(lookups, c.db)
+		}
+	}
+	for _, c := range t.columns {
+		if err := t.checkInput(c, strings.Join(lookups, " ")); err != nil {
+			return fmt.Errorf("the field %s %w", c.field.Name, err)
+		}
+	}
+	return nil
+}
+
+// checkInput finds the slips with which a form would lose or misread an entry, or reach the rows of another scope. lookups is the SQL
+// of the joins and expressions.
+func (t *Table) checkInput(c column, lookups string) error {
+	_, hasChoices := t.def.References[c.name]
+	switch {
+	case c.isWritten() && strings.EqualFold(c.db, t.scopeColumn):
+		return fmt.Errorf("needs the fieldtag read, because only the scope sets %s", t.scopeColumn)
+	case c.name == "-" || c.field.Tag.Get("form") == "server" || t.def.ParentColumn != "" && c.db == "id":
+		return nil
+	case !c.isWritten():
+		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
+	case !hasChoices && c.isText && !c.isLoose && c.isComparedWithID(lookups):
+		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.name)
+	case c.valueType() == reflect.TypeFor[float64]() && t.locale.DecimalMark != "." && c.field.Tag.Get("number") == "":
+		return fmt.Errorf(`needs the tag number:"local", so that it reads 1.200 as users of %s mean it`, t.locale.Language)
+	}
+	return nil
+}
+
+func (t *Table) checkDef() error {
+	if parent := t.def.Parent; parent != "" && parent != "-" && t.def.References[parent] == nil {
+		return fmt.Errorf("the Def has the Parent %q, which is not among its References", parent)
+	}
+	for _, name := range slices.Concat(slices.Sorted(maps.Keys(t.def.Enums)), slices.Sorted(maps.Keys(t.def.References))) {
+		if c, ok := t.column(name); !ok || !c.isText {
+			return fmt.Errorf("the Def has %q, but no string field has that name in JSON", name)
+		}
+	}
+	return t.checkExisting()
+}
+
+// column finds a column by its name in JSON.
+func (t *Table) column(name string) (column, bool) {
+	for _, c := range t.columns {
+		if c.name == name {
+			return c, true
+		}
+	}
+	return column{}, false
+}
+
+func (t *Table) columnsWith(word string) []column {
+	return keep(t.columns, func(c column) bool { return c.is(word) })
+}
+
+// keep returns a new slice with the columns for which a function is true.
+func keep(columns []column, isWanted func(column) bool) []column {
+	return slices.DeleteFunc(slices.Clone(columns), func(c column) bool { return !isWanted(c) })
+}
+
+func (t *Table) newRow() any {
+	return reflect.New(t.def.Row).Interface()
+}
+
+func (t *Table) idOf(row any) string {
+	return t.id.in(row).String()
+}
+
+// keyType returns the type of the table's primary key.
+func (t *Table) keyType() statement.KeyType {
+	return t.id.keyType
+}
+
+func (t *Table) aliased() string {
+	return statement.Quote(t.def.Name) + " AS " + t.def.Alias
+}
+
+// labelOf returns the name of a column for people.
+func (t *Table) labelOf(c column) string {
+	return cmp.Or(t.locale.Say(c.field.Tag.Get("label")), t.locale.LabelOf(c.name))
+}
+
+// Title returns the name of a row.
+func (t *Table) Title(row any) string {
+	field := t.title.in(row)
+	switch {
+	case t.def.Enums[t.title.name] != nil:
+		return t.locale.Title(t.locale.LabelOf(field.String()))
+	case t.title.db == t.id.db: // the number of a row has no groups of digits
+		number, _ := t.locale.Cell(field.Interface())
+		return t.locale.Title(number)
+	}
+	return t.locale.Title(field.Interface())
+}

@@ -1,0 +1,79 @@
+// Package statement builds and runs the SQL that SQLite and PostgreSQL share, and tells their errors apart.
+package statement
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// Query is a SELECT to which methods add conditions. Changing a copy does not change the original.
+type Query struct {
+	Select string // the columns
+	From   string // the table and its joins; the databases skip a LEFT JOIN by a key if nothing uses its columns, as in a count
+	Order  string // the whole clause with a space before it, or ""
+	ID     string // the SQL of a row's id
+	Args   []any
+
+	conditions []string
+}
+
+// Where adds a condition. Each ? in it stands for the next of the values.
+func (q *Query) Where(condition string, values ...any) {
+	q.conditions = append(slices.Clip(q.conditions), "("+q.Bind(condition, values...)+")")
+}
+
+// WhereAny requires one of the conditions that a function adds to the query that it gets.
+func (q *Query) WhereAny(add func(either *Query)) {
+	either := Query{Args: q.Args}
+	add(&either)
+	q.Args = either.Args
+	q.Where(cmp.Or(strings.Join(either.conditions, " OR "), "FALSE"))
+}
+
+// WhereIn keeps the rows in which a column is in a list of BindList, and finds them with that column's index. It gives the conditions so
+// far a form for which the databases use no index, because SQLite would prefer that of the scope to a better one.
+func (q *Query) WhereIn(column, list string) {
+	q.conditions = []string{"(" + q.Condition() + ") IS TRUE"}
+	q.Where(column + " IN " + list)
+}
+
+// WhereID keeps the rows that have one of the ids, which the database has returned.
+func (q *Query) WhereID(ids []any) {
+	q.WhereIn(q.ID, q.BindList(ids))
+}
+
+// Condition returns all conditions as one.
+func (q *Query) Condition() string {
+	return cmp.Or(strings.Join(q.conditions, " AND "), "TRUE")
+}
+
+// Bind adds values to the parameters, and returns SQL in which each ? has become the number of one.
+func (q *Query) Bind(text string, values ...any) string {
+	q.Args = slices.Clip(q.Args)
+	for _, value := range values {
+		q.Args = append(q.Args, value)
+		text = strings.Replace(text, "?", "$"+strconv.Itoa(len(q.Args)), 1)
+	}
+	return text
+}
+
+// BindList is Bind for a list in parentheses.
+func (q *Query) BindList(values []any) string {
+	if len(values) == 0 {
+		return "(NULL)"
+	}
+	return q.Bind("(?"+strings.Repeat(", ?", len(values)-1)+")", values...)
+}
+
+// Quote lets a name be a keyword of SQL.
+func Quote(name string) string {
+	return `"` + strings.ReplaceAll(name, `"`, `""`) + `"`
+}
+
+// IsStorable reports whether PostgreSQL accepts a text.
+func IsStorable(text string) bool {
+	return utf8.ValidString(text) && !strings.ContainsRune(text, 0)
+}

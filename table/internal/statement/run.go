@@ -1,0 +1,95 @@
+package statement
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"log/slog"
+)
+
+// Querier is a transaction or a pool of connections.
+type Querier interface {
+	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
+}
+
+// Limit returns the clause that skips offset rows, and ends a query after count more.
+func Limit(count, offset int) string {
+	return fmt.Sprintf(" LIMIT %d OFFSET %d", count, offset)
+}
+
+// Each calls scan for each row. The limit is a result of Limit, or "".
+func (q Query) Each(ctx context.Context, db Querier, limit string, scan func(*sql.Rows) error) error {
+	return Each(ctx, db, "SELECT "+q.Select+" FROM "+q.From+" WHERE "+q.Condition()+q.Order+limit, q.Args, scan)
+}
+
+// Each calls scan for each row of a statement.
+func Each(ctx context.Context, db Querier, statement string, args []any, scan func(*sql.Rows) error) error {
+	rows, err := db.QueryContext(ctx, statement, args...)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = rows.Close() }() // rows.Err reports the errors
+	for rows.Next() {
+		if err := scan(rows); err != nil {
+			return err
+		}
+	}
+	return rows.Err()
+}
+
+// Values returns the one column of a query. The limit is a result of Limit, or "".
+func Values[V any](ctx context.Context, db Querier, q Query, limit string) ([]V, error) {
+	var values []V
+	err := q.Each(ctx, db, limit, func(rows *sql.Rows) error {
+		values = append(values, *new(V))
+		return rows.Scan(&values[len(values)-1])
+	})
+	return values, err
+}
+
+// Value returns the one column of a query's first row, or the zero value if there is none.
+func Value[V any](ctx context.Context, db Querier, q Query) (value V, err error) {
+	err = q.Each(ctx, db, Limit(1, 0), func(rows *sql.Rows) error { return rows.Scan(&value) })
+	return value, err
+}
+
+// Write runs a statement, and returns the number of rows that it has changed.
+func Write(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64, error) {
+	slog.DebugContext(ctx, "write rows", "sql", statement)
+	result, err := tx.ExecContext(ctx, statement, args...)
+	if err != nil {
+		return 0, err
+	}
+	return result.RowsAffected()
+}
+
+// IsPostgres asks the database, because a transaction does not show its driver. SQLite has no booleans, and writes TRUE as 1.
+func IsPostgres(ctx context.Context, db Querier) (bool, error) {
+	var truth string
+	err := Each(ctx, db, `SELECT CAST(TRUE AS text)`, nil, func(rows *sql.Rows) error { return rows.Scan(&truth) })
+	return truth == "true", err
+}
+
+// ByDatabase returns the one of two statements that the database understands.
+func ByDatabase(ctx context.Context, db Querier, onSQLite, onPostgres string) (string, error) {
+	isPostgres, err := IsPostgres(ctx, db)
+	if isPostgres {
+		return onPostgres, err
+	}
+	return onSQLite, err
+}
+
+// OnlyOnPostgres runs a statement that takes a lock. On SQLite, a transaction that may write has the lock of the whole database from its
+// start.
+func OnlyOnPostgres(ctx context.Context, tx *sql.Tx, statement string, args ...any) error {
+	isPostgres, err := IsPostgres(ctx, tx)
+	if isPostgres {
+		_, err = tx.ExecContext(ctx, statement, args...)
+	}
+	return err
+}
+
+// LockName makes other transactions that lock the same name wait until this one ends.
+func LockName(ctx context.Context, tx *sql.Tx, name string) error {
+	return OnlyOnPostgres(ctx, tx, `SELECT pg_advisory_xact_lock(hashtext($1))`, name)
+}

@@ -1,0 +1,114 @@
+package table
+
+import (
+	"context"
+	"database/sql"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+// ListState is what a page shows of a list. Make it with [Table.StateOf], because it can get more fields. Pages with equal states share
+// one read.
+type ListState[S ~string] struct {
+	Scope  S      `json:"scope"`
+	Search string // the parameter q of the address
+	Sort   string // "price", "-price" for descending, or "" for the newest first
+	Page   int    // from 1
+}
+
+// StateOf returns the scope of a request, with the parameters q, sort and page of its page's address. A parameter that it does not
+// understand gets its default.
+func (t *Table[T, S]) StateOf(r *http.Request) ListState[S] {
+	state := t.table.StateOf(web.PageURL(r))
+	return ListState[S]{S(t.table.scopeOf(r)), state.Search, state.Sort, state.Page}
+}
+
+// List returns the query for all pages of a list, with its search and its order.
+func (t *Table[T, S]) List(state ListState[S]) Query[T] {
+	return Query[T]{t.table.In(string(state.Scope)).List(state.Search, state.Sort)}
+}
+
+// URL returns the address of the list at a path in this state.
+func (s ListState[S]) URL(path string) string {
+	return listURL(path, s.Search, s.Sort, s.Page)
+}
+
+func listURL(path, search, sort string, page int) string {
+	query := url.Values{}
+	if search != "" {
+		query.Set("q", search)
+	}
+	if sort != "" {
+		query.Set("sort", sort)
+	}
+	if page > 1 {
+		query.Set("page", strconv.Itoa(page))
+	}
+	return strings.TrimSuffix(path+"?"+query.Encode(), "?")
+}
+
+// Ref names the row of this list with an id.
+func (s ListState[S]) Ref(id string) RowRef[S] {
+	return RowRef[S]{Scope: s.Scope, ID: id}
+}
+
+func (s ListState[S]) scopeID() string { return string(s.Scope) }
+
+func (s ListState[S]) listState() ListState[S] { return s }
+
+// Filter is a [ListState], or a struct that embeds one beside your own filters. It is the parameter of a live query, so JSON must
+// preserve it.
+type Filter[S ~string] interface {
+	listState() ListState[S]
+}
+
+// List is the live query for one page of a list.
+type List[F Filter[S], T any, S ~string] struct {
+	*livequery.Query[F, Page[T]]
+	query func(F) Query[T]
+}
+
+// NewList defines a live query with a name, as livequery.New does. It follows the tables that the Def names, and those of the scope's
+// rules. The function query begins with [Table.List], and adds the conditions of the filter.
+//
+//go:noinline
+func NewList[F Filter[S], T any, S ~string](name string, t *Table[T, S], query func(F) Query[T]) *List[F, T, S] {
+	live := livequery.New(name, func(ctx context.Context, tx *sql.Tx, f F) (Page[T], error) {
+		return query(f).Page(ctx, tx, f.listState().Page)
+	})
+	follow(live, t.table.listReads, t.table.scope)
+	return &List[F, T, S]{live, query}
+}
+
+// Every sets after how long a page is read again although no table has changed. The default is 15 minutes. Shorten it if the query
+// reads the clock, as a filter "overdue" does. Call it where the list is defined.
+func (l *List[F, T, S]) Every(d time.Duration) *List[F, T, S] {
+	l.Query.Every(d)
+	return l
+}
+
+// Readers returns the rule for who may see the list of a scope, and export it. For rows that belong to a user, the function must
+// compare the scope with the user of the context.
+func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
+	return readers(l.Query, ruleWithoutType(may))
+}
+
+// Export returns a handler that sends all pages of the list as a CSV file, with the name of the list. It asks the rule of [List.Readers]
+// about the filter of the request.
+//
+//go:noinline
+func (l *List[F, T, S]) Export(live *web.Live, e *Engine, filterOf func(*http.Request) F) http.HandlerFunc {
+	return e.export(live, l.Query, func(r *http.Request) (string, *rows.Query, error) {
+		f := filterOf(r)
+		ref := l.With(f)
+		return ref.ID(), l.query(f).query, ref.Check()
+	})
+}

@@ -1,0 +1,64 @@
+package table
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
+)
+
+// readAgainAfter is when a result is read again without a change. Triggers count all changes, so it only repairs what they have missed.
+const readAgainAfter = 15 * time.Minute
+
+// scoped are the parameters of a live query of this package.
+type scoped interface {
+	scopeID() string
+}
+
+// reads has the tables of a live query, each with its column for the scope's id, or "".
+type reads map[string]string
+
+// add keeps a column only if all readers of a table agree on it. A wrong one would hide changes, and a missing one only costs reads.
+func (r reads) add(more map[string]string) {
+	for table, column := range more {
+		if known, ok := r[table]; ok && known != column {
+			column = ""
+		}
+		r[table] = column
+	}
+}
+
+// follow gives a live query its tables, those of the scope's rules, and its interval. Its parameters must be scoped.
+func follow(query actors.AnyType, tables reads, scope untypedScope) {
+	all, def := maps.Clone(tables), query.Definition().LiveQuery
+	all.add(scope.ruleReads)
+	def.Tables, def.RuleTables, def.Every = slices.Sorted(maps.Keys(all)), slices.Sorted(maps.Keys(scope.ruleReads)), readAgainAfter
+	for table, column := range all {
+		if column != "" && scope.column != "" {
+			def.Keys[table] = actors.LiveQueryKey{Column: column, Value: func(p any) (string, error) { return p.(scoped).scopeID(), nil }}
+		}
+	}
+}
+
+// scopeRule is the function of a rule without the type of its scope.
+type scopeRule func(ctx context.Context, scope string) error
+
+//go:noinline
+func ruleWithoutType[S ~string](may func(context.Context, S) error) scopeRule {
+	if may == nil {
+		return nil
+	}
+	return func(ctx context.Context, scope string) error { return may(ctx, S(scope)) }
+}
+
+// readers returns the rule of a live query whose parameters are scoped.
+func readers(query actors.AnyType, may scopeRule) actors.Rule {
+	subject := rule.Subject{Right: rule.Read, Type: query.Definition().Name}
+	if may == nil {
+		return rule.New(subject, nil)
+	}
+	return rule.New(subject, rule.ByInput(func(ctx context.Context, _ string, p scoped) error { return may(ctx, p.scopeID()) }))
+}

@@ -1,0 +1,50 @@
+-- The tables of CreateTables. The starter's migrations create the same ones, and also tie csv_imports to its users.
+
+-- Each column with a file is a foreign key to this table. So the database knows whether any row still has a file.
+CREATE TABLE IF NOT EXISTS stored_files (
+	description text PRIMARY KEY, -- an actors.File as JSON
+	store_key   text NOT NULL UNIQUE
+);
+
+-- Each import is kept here, from the upload until some days after its end.
+CREATE TABLE IF NOT EXISTS csv_imports (
+	id       text PRIMARY KEY,
+	user_id  text NOT NULL,
+	resource text NOT NULL,    -- the name of the list
+	scope    text NOT NULL,    -- the owner or the team of the rows, or ''
+	created  bigint NOT NULL,  -- Unix microseconds
+	expires  bigint NOT NULL,  -- Unix seconds
+	digest   text NOT NULL,    -- of the file
+	step     integer NOT NULL, -- each change raises it, so that a job which is repeated or overtaken changes nothing
+	state    text NOT NULL,
+	stored   integer NOT NULL, -- the number of rows
+	document text NOT NULL     -- the whole Import as JSON
+);
+CREATE INDEX IF NOT EXISTS csv_imports_by_user ON csv_imports (user_id, created);
+CREATE INDEX IF NOT EXISTS csv_imports_by_digest ON csv_imports (digest);
+
+-- The rows of the file, until the import ends.
+CREATE TABLE IF NOT EXISTS csv_import_pieces (
+	import_id text NOT NULL REFERENCES csv_imports ON DELETE CASCADE,
+	first_row integer NOT NULL, -- the number of rows before this piece
+	content   text NOT NULL,    -- JSON
+	PRIMARY KEY (import_id, first_row)
+);
+
+-- The labels and unique values that the check has seen, until the import ends.
+CREATE TABLE IF NOT EXISTS csv_import_keys (
+	import_id text NOT NULL REFERENCES csv_imports ON DELETE CASCADE,
+	digest    text NOT NULL,
+	target    text NOT NULL, -- the id of a row, or a line of the file
+	PRIMARY KEY (import_id, digest, target)
+);
+
+CREATE TABLE IF NOT EXISTS csv_import_problems (
+	import_id text NOT NULL REFERENCES csv_imports ON DELETE CASCADE,
+	line      integer NOT NULL,
+	number    integer NOT NULL, -- orders the problems of a line
+	head      text NOT NULL,
+	cell      text NOT NULL,
+	message   text NOT NULL,
+	PRIMARY KEY (import_id, line, number)
+);
