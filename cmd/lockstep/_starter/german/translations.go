@@ -1,11 +1,11 @@
-package main
+package value
 
-// translate returns "" for a text without a translation, which then stays English.
-func translate(_, text string) string {
+// Translate is for web.Config and for Locale. It returns "" for a text without a translation, for which Lockstep then uses its own, or English.
+func Translate(_, text string) string {
 	return german[text]
 }
 
-// german has the messages of internal/value. Add those of your own code, and the labels of your fields.
+// german has the messages of this package and of generated code. Add those of your own code, and the labels of your fields and lists.
 var german = map[string]string{
 	"it has no digits.": "Es fehlen die Ziffern.",
 	"it has more than 15 digits before its decimals.":        "Der Betrag hat mehr als 15 Stellen vor dem Komma.",
@@ -39,17 +39,14 @@ var german = map[string]string{
 	"it must begin with one https:// or http://.":         "Am Anfang muss einmal https:// oder http:// stehen.",
 	"the name of the site must be like example.com.":      "Die Website braucht einen Namen wie example.com.",
 
-	"Another record already has this value.": "Dieser Wert ist schon vergeben.",
-	"This no longer exists. Choose another.": "Diesen Eintrag gibt es nicht mehr. Wählen Sie einen anderen.",
-	"This record was deleted.":               "Dieser Eintrag wurde gelöscht.",
-	"Select at least one row.":               "Wählen Sie mindestens eine Zeile aus.",
-	"Enter 1 to 200 characters.":             "Geben Sie 1 bis 200 Zeichen ein.",
-	"Enter at most 200 characters.":          "Geben Sie höchstens 200 Zeichen ein.",
-	"Enter 1 to 5,000 characters.":           "Geben Sie 1 bis 5.000 Zeichen ein.",
-	"Enter at most 5,000 characters.":        "Geben Sie höchstens 5.000 Zeichen ein.",
-	"Enter an e-mail address.":               "Geben Sie eine E-Mail-Adresse ein.",
-	"Enter a web address.":                   "Geben Sie eine Webadresse ein.",
-	"Choose a file.":                         "Wählen Sie eine Datei.",
-	"Enter a date.":                          "Geben Sie ein Datum ein.",
-	"Enter a date and a time.":               "Geben Sie ein Datum und eine Uhrzeit ein.",
+	"Nothing has changed.":            "Es hat sich nichts geändert.",
+	"Enter 1 to 200 characters.":      "Geben Sie 1 bis 200 Zeichen ein.",
+	"Enter at most 200 characters.":   "Geben Sie höchstens 200 Zeichen ein.",
+	"Enter 1 to 5,000 characters.":    "Geben Sie 1 bis 5.000 Zeichen ein.",
+	"Enter at most 5,000 characters.": "Geben Sie höchstens 5.000 Zeichen ein.",
+	"Enter an e-mail address.":        "Geben Sie eine E-Mail-Adresse ein.",
+	"Enter a web address.":            "Geben Sie eine Webadresse ein.",
+	"Choose a file.":                  "Wählen Sie eine Datei.",
+	"Enter a date.":                   "Geben Sie ein Datum ein.",
+	"Enter a date and a time.":        "Geben Sie ein Datum und eine Uhrzeit ein.",
 }

@@ -32,8 +32,5 @@ func (a *app) deleteExpired(ctx context.Context, _ actors.JobCall[actors.None]) 
 	if err := a.db.exec(ctx, unconfirmed, now.Add(-unconfirmedLifetime).Unix()); err != nil {
 		return fmt.Errorf("delete unconfirmed accounts: %w", err)
 	}
-	if err := a.csvImports.DeleteExpired(ctx); err != nil {
-		return fmt.Errorf("delete expired imports: %w", err)
-	}
 	return nil
 }

@@ -14,8 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-
-	"example.com/myapp/internal/table"
+	"github.com/lockstep-go/lockstep/table"
 )
 
 // inspectionTimeout limits the wait for a database that does not answer.
@@ -33,6 +32,9 @@ const (
 		UNION SELECT proname, false FROM pg_proc JOIN pg_namespace n ON n.oid = pronamespace WHERE nspname = current_schema()
 		UNION SELECT collname, false FROM pg_collation JOIN pg_namespace n ON n.oid = collnamespace WHERE nspname = current_schema()`
 )
+
+// replacedOnPostgres has the names of the functions and the collation that table.Prepare creates.
+var replacedOnPostgres = []string{"fold", "has_words", "reader", "search_finds", "search_form", "search_is_ascii", "search_uses_hints"}
 
 // schemaEntry is a table, or else a function or a collation.
 type schemaEntry struct {
@@ -55,7 +57,7 @@ func checkFirstStart(ctx context.Context, address string) error {
 		return nil
 	}
 	for _, entry := range entries {
-		if !entry.IsTable && slices.Contains(table.PostgresFunctions, entry.Name) {
+		if !entry.IsTable && slices.Contains(replacedOnPostgres, entry.Name) {
 			return fmt.Errorf("the application would replace another program's function or collation %s: %s", entry.Name, ownSchemaAdvice)
 		}
 	}

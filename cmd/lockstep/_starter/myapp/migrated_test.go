@@ -14,7 +14,7 @@ import (
 	"sync"
 	"testing"
 
-	"example.com/myapp/internal/table"
+	"github.com/lockstep-go/lockstep/table"
 )
 
 // Each test has several connections, and PostgreSQL allows 100 by default. So fewer tests run at once there, unless you pass -parallel.

@@ -16,10 +16,11 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 
-	"example.com/myapp/internal/table"
+	"example.com/myapp/internal/value"
 )
 
 const (
@@ -109,6 +110,14 @@ func (a *app) refuseTeam(w http.ResponseWriter, r *http.Request, reason error) {
 // teamOf returns the team in the address. On a route without enterTeam it returns "", which has no rows and no members.
 func teamOf(r *http.Request) TeamID {
 	return teamAccessOf(r.Context()).entered.ID
+}
+
+// perTeam is the scope of the tables with the column team_id. Their live queries follow the memberships, as with forMembers.
+var perTeam = table.Scope[TeamID]{ //nolint:unused // for generated code
+	Column:    "team_id",
+	Of:        teamOf,
+	RuleReads: map[string]string{"memberships": "team_id"},
+	Locale:    value.Locale,
 }
 
 // findTeam is readTeam for rules. For the team of the request it needs no connection, so it also works in a transaction. Ask readTeam

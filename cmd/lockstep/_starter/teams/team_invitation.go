@@ -12,10 +12,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
-
-	"example.com/myapp/internal/table"
 )
 
 const invitationLifetime = 7 * 24 * time.Hour // invitationText and membershipInvitations name it

@@ -12,10 +12,10 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 
-	"example.com/myapp/internal/table"
 	"example.com/myapp/internal/value"
 )
 
@@ -68,6 +68,7 @@ func teamFeature() feature {
 		},
 		routes:     (*app).teamRoutes,
 		middleware: func(a *app) func(http.Handler) http.Handler { return a.provideTeams },
+		jobContext: func(a *app, ctx context.Context) context.Context { return a.withTeamAccess(ctx, Team{}) },
 		sidebar:    teamSwitcher(),
 		invites:    isInvitedToTeam,
 	}

@@ -9,8 +9,7 @@ import (
 	"net/http"
 
 	"github.com/lockstep-go/lockstep/actors"
-
-	"example.com/myapp/internal/table"
+	"github.com/lockstep-go/lockstep/table"
 )
 
 // TeamChange is the input of LogTeamChange.

@@ -4,15 +4,13 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
-	"log/slog"
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 
-	"example.com/myapp/internal/table"
 	"example.com/myapp/internal/value"
 )
 
@@ -26,16 +24,7 @@ var (
 	DeleteTeam = views.DefineForm[TeamDeletion]("delete_team")
 
 	DestroyTeamActors = actors.Job[TeamID]("destroy_team_actors")
-	PurgeTeam         = actors.Job[TeamID]("purge_team")
 )
-
-// teamPurgeTime is how long one job deletes rows. It is shorter than the time that a shutdown leaves to jobs.
-const teamPurgeTime = 5 * time.Second
-
-func init() {
-	// Several purges at once would leave SQLite no time for other writers.
-	PurgeTeam.UseQueue(actors.Queue("team_purges", actors.QueueConfig{Total: actors.Limit{Concurrency: 1}}))
-}
 
 func renameTeam(r *http.Request, tx *sql.Tx, in TeamName) error {
 	team, err := lockTeamAsOwner(r, tx)
@@ -88,58 +77,11 @@ func (a *app) deleteTeam(r *http.Request, tx *sql.Tx, in TeamDeletion) error {
 			return err
 		}
 	}
-	if err := a.deleteTeamRows(ctx, tx, team.ID); err != nil {
-		return table.Explain(err)
+	// Of a large team, this deletes the memberships, which ends all access, and leaves the rest to a job.
+	if err := a.tables.Purge(ctx, tx, "teams", string(team.ID), "memberships"); err != nil {
+		return err
 	}
 	return DestroyTeamActors.Enqueue(ctx, a.rt, team.ID)
-}
-
-// deleteTeamRows deletes a small team whole. Of a large one it deletes the memberships, which ends all access, and leaves the rest to a job.
-func (a *app) deleteTeamRows(ctx context.Context, tx *sql.Tx, team TeamID) error {
-	purge, err := table.NewTeamPurge(ctx, tx, string(team))
-	if err != nil {
-		return err
-	}
-	isLarge, err := purge.IsNeeded(ctx, tx)
-	if err != nil {
-		return err
-	}
-	if !isLarge {
-		if _, err := tx.ExecContext(ctx, `DELETE FROM teams WHERE id = $1`, team); err != nil {
-			return err
-		}
-		return FindUnusedFiles.Enqueue(ctx, a.rt, actors.None{})
-	}
-	if err := purge.Check(ctx, tx); err != nil {
-		return err
-	}
-	if err := purge.DeleteMemberships(ctx, tx); err != nil {
-		return err
-	}
-	return PurgeTeam.Enqueue(ctx, a.rt, team)
-}
-
-const teamPurgeFailure = "the team %s is closed, and may be partly deleted. Remove what keeps its rows and retry this job, " +
-	"or cancel the job and restore the team from a backup: %w"
-
-// purgeTeam deletes rows of a large team, and enqueues itself until none are left. It then deletes the team's own row.
-func (a *app) purgeTeam(ctx context.Context, job actors.JobCall[TeamID]) error {
-	purge, err := table.NewTeamPurge(ctx, a.db, string(job.In))
-	if err != nil {
-		return err
-	}
-	isDone, err := purge.Run(ctx, a.db, a.transactWithJobs, teamPurgeTime)
-	if err != nil {
-		return fmt.Errorf(teamPurgeFailure, job.In, err)
-	}
-	if !isDone {
-		return PurgeTeam.Enqueue(ctx, a.rt, job.In, actors.IdempotencyKey(job.ID))
-	}
-	if err := a.db.exec(ctx, `DELETE FROM teams WHERE id = $1`, job.In); err != nil {
-		return fmt.Errorf(teamPurgeFailure, job.In, err)
-	}
-	slog.Info("deleted the rows of a team", "team", job.In)
-	return FindUnusedFiles.Enqueue(ctx, a.rt, actors.None{})
 }
 
 type teamActorType struct {

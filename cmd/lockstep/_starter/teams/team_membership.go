@@ -14,10 +14,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
-
-	"example.com/myapp/internal/table"
 )
 
 // membershipsPath leaves "/members" free for a resource of yours.
@@ -102,7 +101,6 @@ func membershipFeature() feature {
 				SendInvitation.By(a.sendInvitation),
 				DeleteExpiredInvitations.By(a.deleteExpiredInvitations),
 				DestroyTeamActors.By(a.destroyTeamActors),
-				PurgeTeam.By(a.purgeTeam),
 				LogTeamChange.By(logTeamChange),
 			}
 		},

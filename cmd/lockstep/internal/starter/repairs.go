@@ -11,7 +11,7 @@ var repairs = []Repair{
 	{
 		Text: "On PostgreSQL, pg_restore could not load a backup. Deploy this update, and then take a new backup.\n" +
 			"Lockstep's docs/reference/upgrading.md says how to restore the backups that you have.",
-		Files: []string{"internal/table/fold.go", "internal/table/search.go"},
+		Files: []string{"migrate.go"},
 	},
 	{
 		Text:  "In Safari, a click anywhere in a table opened its last row, so users could edit the wrong one.",
@@ -80,15 +80,13 @@ var repairs = []Repair{
 	{
 		Text: "A row could be saved below its own child. That is now refused for parent_id, and rows that are in a cycle stay there.\n" +
 			`If a tree has another reference, as with --under boss, add Parent: "boss_id" to its table.Def.`,
-		Files: []string{"internal/table/layout.go", "internal/table/rows.go", "internal/table/tree.go"},
 	},
 	{
-		Text:  "A SQLite column of the type STRING or UUID stored 1234 for the text 01234, which is now refused. Stored rows keep their numbers.",
-		Files: []string{"internal/table/affinity.go", "internal/table/rows.go"},
+		Text: "A SQLite column of the type STRING or UUID stored 1234 for the text 01234, which is now refused. Stored rows keep their numbers.",
 	},
 	{
 		Text: "A file that a colleague attached while a dialog was open could be replaced and deleted without a question.\n" +
 			"If you have your own copy of ui.FileField, give its views.Field the stored file in place of nil.",
-		Files: []string{"internal/table/files.go", "internal/ui/file.templ"},
+		Files: []string{"internal/ui/file.templ"},
 	},
 }

@@ -1,20 +1,22 @@
 package ui
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lockstep-go/lockstep/table"
+)
 
 // Position says which page of a list is shown.
-type Position struct {
-	Number  int // from 1
-	PerPage int
-	Total   int  // the rows that were counted
-	HasMore bool // the count has stopped at Total, and the list has more rows
-}
+type Position = table.Position
+
+// pagerPosition is a Position with the methods that Pager needs.
+type pagerPosition Position
 
 // gap stands for the pages between two numbers of a pager.
 const gap = 0
 
 // summary returns a text like "26–50 of 1,200".
-func (p Position) summary() string {
+func (p pagerPosition) summary() string {
 	first := min((p.Number-1)*p.PerPage+1, p.Total)
 	last := min(p.Number*p.PerPage, p.Total)
 	total := Grouped(p.Total)
@@ -25,7 +27,7 @@ func (p Position) summary() string {
 }
 
 // pages returns how many pages are known to exist.
-func (p Position) pages() int {
+func (p pagerPosition) pages() int {
 	rows := p.Total
 	if p.HasMore {
 		rows++
@@ -34,7 +36,7 @@ func (p Position) pages() int {
 }
 
 // numbers returns at most seven pages and gaps: the first page, those around the current one, and the last one if it is known.
-func (p Position) numbers() []int {
+func (p pagerPosition) numbers() []int {
 	n, last := p.Number, p.pages()
 	var numbers []int
 	switch {

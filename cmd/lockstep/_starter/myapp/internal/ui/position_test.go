@@ -18,8 +18,8 @@ func TestPagerOffersOnlyPagesThatExist(t *testing.T) {
 		{Position{Number: 9, Total: 450, HasMore: true}, "201–225 of more than 450", []int{1, gap, 8, 9, 10, gap}},
 	} {
 		c.at.PerPage = 25
-		if c.at.summary() != c.summary || !slices.Equal(c.at.numbers(), c.numbers) {
-			t.Errorf("%+v: got %q and %v, want %q and %v", c.at, c.at.summary(), c.at.numbers(), c.summary, c.numbers)
+		if at := pagerPosition(c.at); at.summary() != c.summary || !slices.Equal(at.numbers(), c.numbers) {
+			t.Errorf("%+v: got %q and %v, want %q and %v", at, at.summary(), at.numbers(), c.summary, c.numbers)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -68,6 +69,21 @@ func (d Date) IsMalformed() bool {
 // MarshalText writes what a date input shows.
 func (d Date) MarshalText() ([]byte, error) {
 	return []byte(d), nil
+}
+
+// Display implements table.Value.
+func (d Date) Display() string {
+	return localCalendar.reformat(string(d), time.DateOnly, localCalendar.day)
+}
+
+// Cell implements table.Value.
+func (d Date) Cell() (string, table.CellKind) {
+	return string(d), table.DateCell
+}
+
+// Stored implements table.Value.
+func (Date) Stored(search string) string {
+	return localCalendar.unformat(search)
 }
 
 // Value implements driver.Valuer.
@@ -150,6 +166,21 @@ func (d DateTime) shortest(layout string) string {
 // IsMalformed reports whether d is neither empty nor a day with a time. Another program can store such a text.
 func (d DateTime) IsMalformed() bool {
 	return isMalformed(string(d), time.DateTime)
+}
+
+// Display implements table.Value.
+func (d DateTime) Display() string {
+	return localCalendar.reformat(string(d), time.DateTime, localCalendar.moment)
+}
+
+// Cell implements table.Value.
+func (d DateTime) Cell() (string, table.CellKind) {
+	return string(d), table.DateCell
+}
+
+// Stored implements table.Value.
+func (DateTime) Stored(search string) string {
+	return localCalendar.unformat(search)
 }
 
 // Value implements driver.Valuer.

@@ -9,6 +9,9 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
+
+	"example.com/myapp/internal/ui"
 )
 
 // plainNumber matches a number without groups and without an exponent. Its parts leave out the zeros that mean nothing.
@@ -93,6 +96,27 @@ func (d *Decimal) UnmarshalText(text []byte) error {
 // MarshalText writes the number for JSON.
 func (d Decimal) MarshalText() ([]byte, error) {
 	return []byte(d), nil
+}
+
+// Display implements table.Value.
+func (d Decimal) Display() string {
+	if d.IsMalformed() {
+		return string(d)
+	}
+	return ui.LocalNumber(string(d))
+}
+
+// Cell implements table.Value.
+func (d Decimal) Cell() (string, table.CellKind) {
+	return string(d), table.NumberCell
+}
+
+// Stored implements table.Value.
+func (Decimal) Stored(search string) string {
+	if number, ok := readNumber(search, ui.Language); ok {
+		return number
+	}
+	return ""
 }
 
 // Value implements driver.Valuer.

@@ -2,6 +2,9 @@
 //
 // Lockstep passes all that a visitor sends through a type's UnmarshalForm, which cleans it or says what is wrong. The JSON of a type has
 // no language and takes any stored value, so that a job or an actor can carry any row.
+//
+// A type that people write in another way than the database stores it implements table.Value, as Money does. It then works in Format,
+// and in the titles, the search, the export and the import of package table.
 package value
 
 import (
@@ -10,7 +13,8 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
-	"time"
+
+	"github.com/lockstep-go/lockstep/table"
 
 	"example.com/myapp/internal/ui"
 )
@@ -33,17 +37,8 @@ func Format(v any) string {
 			return withDecimalMark(digits)
 		}
 		return ui.LocalNumber(digits)
-	case Money:
-		return ui.LocalAmount(v.shown())
-	case Decimal:
-		if v.IsMalformed() {
-			return string(v)
-		}
-		return ui.LocalNumber(string(v))
-	case Date:
-		return localCalendar.reformat(string(v), time.DateOnly, localCalendar.day)
-	case DateTime:
-		return localCalendar.reformat(string(v), time.DateTime, localCalendar.moment)
+	case table.Value:
+		return v.Display()
 	}
 	return Plain(v)
 }
@@ -55,6 +50,14 @@ func Title(v any) string {
 		return string(title[:maxTitle]) + "…"
 	}
 	return cmp.Or(string(title), "Untitled")
+}
+
+// Reference returns the text of a cell that refers to a row: that row's title, or "" if the cell has no id.
+func Reference(id string, label any) string {
+	if id == "" {
+		return ""
+	}
+	return Title(label)
 }
 
 // Plain writes a value as the spreadsheets of ui.Language read it: 1234, 1234.50 or 1234,50, 2026-03-04. A nil pointer is "".

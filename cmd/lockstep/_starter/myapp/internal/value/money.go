@@ -12,6 +12,7 @@ import (
 
 	"github.com/bojanz/currency"
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web"
 	"golang.org/x/text/width"
 
@@ -78,6 +79,25 @@ func (m *Money) UnmarshalText(text []byte) (err error) {
 // MarshalText writes the amount for JSON: 1234.50.
 func (m Money) MarshalText() ([]byte, error) {
 	return []byte(m.decimal()), nil
+}
+
+// Display implements table.Value.
+func (m Money) Display() string {
+	return ui.LocalAmount(m.shown())
+}
+
+// Cell implements table.Value.
+func (m Money) Cell() (string, table.CellKind) {
+	return m.shown(), table.NumberCell
+}
+
+// Stored implements table.Value. It returns 1250 for $12.50.
+func (Money) Stored(search string) string {
+	amount, err := readAmount(search, ui.Language)
+	if err != nil {
+		return ""
+	}
+	return strconv.FormatInt(int64(amount), 10)
 }
 
 func (m Money) decimal() string {

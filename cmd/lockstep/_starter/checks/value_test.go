@@ -1,0 +1,46 @@
+package main
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/table"
+
+	"example.com/myapp/internal/value"
+)
+
+// Validate and the names of teams use package value, and Insert uses the rules of package table.
+func TestTablesCleanTextsAsPackageValueDoes(t *testing.T) {
+	type row struct {
+		ID    string `json:"id" db:"id" form:"server"`
+		Line  string `json:"line" db:"line" fieldtag:"title,line"`
+		Lines string `json:"lines" db:"lines" fieldtag:"text"`
+	}
+	rows := table.New[row](sharedByAll, table.Def{Name: "texts", Alias: "t"})
+	characters := []rune("ae \t\r\n\v\f\x00\u0085\u00A0\u00AD\u0301\u200B\u200D\u200E\u2028\u2029\u2060\u2800\u3000\u3164\uFE0F\uFEFF❤\U000E0067")
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 5000 {
+		text := ""
+		for range random.IntN(7) {
+			text += string(characters[random.IntN(len(characters))])
+		}
+		cleaned := row{Line: text, Lines: text}
+		must(t, rows.Clean(nil, &cleaned))
+		if expected := (row{Line: value.Line(text), Lines: value.Lines(text)}); cleaned != expected {
+			t.Fatalf("%+q becomes %+q, want %+q", text, cleaned, expected)
+		}
+	}
+}
+
+// grams is a type of the developer's own.
+type grams int64
+
+func (g grams) Display() string                { return value.Format(int64(g)) + " g" }
+func (g grams) Cell() (string, table.CellKind) { return value.Plain(int64(g)), table.NumberCell }
+func (grams) Stored(string) string             { return "" }
+
+func TestFormatShowsAnyValueOfATable(t *testing.T) {
+	want(t, "value", value.Format(grams(12345)), "12,345 g")
+	want(t, "optional value", value.Format(new(grams(5))), "5 g")
+	want(t, "missing value", value.Format((*grams)(nil)), "")
+}

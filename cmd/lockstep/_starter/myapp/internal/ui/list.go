@@ -1,0 +1,54 @@
+package ui
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+// YesOrNo are the values of the filter for a boolean column.
+var YesOrNo = []string{"yes", "no"}
+
+// OneOf returns the value of a filter if it is allowed, and otherwise "".
+func OneOf(allowed []string, value string) string {
+	if slices.Contains(allowed, value) {
+		return value
+	}
+	return ""
+}
+
+// Counted returns the flash message for a number of rows. Both texts are whole sentences, so that they can be in any language:
+//
+//	ui.Counted("1 invoice is deleted.", "{count} invoices are deleted.")
+func Counted(one, many string) web.ResultText {
+	return web.Result(func(_ *http.Request, count int64) string {
+		switch count {
+		case 0:
+			return "Nothing has changed."
+		case 1:
+			return one
+		}
+		return strings.ReplaceAll(many, "{count}", Grouped(count))
+	})
+}
+
+// WithStored returns choices that also show the one which a stored row has, even if it is not offered, such as a member who has left.
+func WithStored(choices views.FirstChoices, id, label string) views.FirstChoices {
+	return storedChoices{choices, views.Choice{ID: id, Label: label}}
+}
+
+type storedChoices struct {
+	views.FirstChoices
+	stored views.Choice
+}
+
+func (c storedChoices) Label(ctx context.Context, id string) (string, error) {
+	if id == c.stored.ID {
+		return c.stored.Label, nil
+	}
+	return c.FirstChoices.Label(ctx, id)
+}
