@@ -22,7 +22,7 @@ func runUpdate(ctx context.Context, args []string, stdout io.Writer) error {
 	found, _ := goCommand(ctx, "", "list", "-m", "-f", "{{.Dir}}", lockstepModule).Output()
 	if folder := strings.TrimSpace(string(found)); folder != "" {
 		installed, err := starter.LoadSet(os.DirFS(filepath.Join(folder, "cmd/lockstep", startersFolder)))
-		if err != nil || !installed.Main.Equal(today.Main) || !installed.Teams.Equal(today.Teams) {
+		if err != nil || !installed.Equal(today) {
 			return errors.New(`this program has another starter than the Lockstep in go.mod: upgrade that, and run "go tool lockstep update"`)
 		}
 	}

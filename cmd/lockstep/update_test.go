@@ -4,6 +4,8 @@ package main
 
 import (
 	"bytes"
+	"database/sql"
+	"errors"
 	"fmt"
 	"go/format"
 	"maps"
@@ -25,6 +27,7 @@ const (
 	commitAll = "git add . && git -c user.name=Test -c user.email=test@example.com -c commit.gpgSign=false -c maintenance.auto=false commit -q -m Test"
 
 	updatedModule = "example.org/team/Tea_Shop/v2"
+	editsFile     = ".lockstep/engine-edits.diff"
 )
 
 // release is a starter that "lockstep update" can begin with.
@@ -34,16 +37,27 @@ type release struct {
 }
 
 var (
-	releasedFeatures = []string{sharedProducts, "orders title:string total:money state:enum:open,paid 'due:date?' product:references", "--actor auction"}
+	release05 = &release{commit: releasetest.Release05, application: application{make: makeApplicationOf05}}
+	// release06 has resources of both releases. Its starter and its record are those that 0.6 gives a new application.
+	release06 = &release{commit: releasetest.Release06, application: application{make: makeApplicationOfBothAges}}
 
-	release05 = newRelease(releasetest.Release05, releasedFeatures...)
-	release06 = newRelease(releasetest.Release06, append(slices.Clone(releasedFeatures), "--team clients name:string")...)
+	featuresOf05 = []string{sharedProducts, "orders title:string total:money state:enum:open,paid 'due:date?' product:references", "--actor auction"}
+	featuresOf06 = []string{
+		"--team --page clients name:string 'seller:references:users?' 'product:references?'",
+		"--team --under client deals title:string client:references 'scan:file?' done:bool lines.price:money 'lines.product:references?'",
+		"--page --under parent folders name:string 'parent:references:folders?' 'order:references?'",
+		"--shared --page --table 'Sales Region' regions",
+		"--shared --table Order purchases --under region",
+	}
 )
+
+// resourceFiles are the patterns for the files of the features above.
+const resourceFiles = "'products*' 'orders*' 'auction*' 'clients*' 'deals*' 'folders*' 'regions*' 'purchases*' 'own_code*' testdata"
 
 func TestUpdateBringsApplicationsOfReleasesToTodaysStarter(t *testing.T) {
 	t.Parallel()
 	t.Run("0.5", release05.update)
-	t.Run("0.6", release06.update)
+	t.Run("0.5 and 0.6", release06.update)
 }
 
 // update covers each change of the starter. Without edits, an application must end as a new one, and need no hand. With random edits,
@@ -60,10 +74,14 @@ func (r *release) update(t *testing.T) {
 	old.stop()
 	s.run("cp -R data bin/released-data")
 
-	s.run("go tool lockstep update")
+	if r.commit == releasetest.Release05 {
+		s.run("go tool lockstep update && ! ls *alias* internal/table/*alias*")
+	} else {
+		s.updateEditedEngine()
+	}
 	fresh, err := applicationFiles(updatedModule, origin{checkout: s.checkout})
 	must(t, err)
-	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction|client|team|membership)Feature\(\),\n`)
+	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction|client|deal|folder|region|purchase|team|membership)Feature\(\),\n`)
 	// The code of an unchanged template stays as the release's version of templ has written it.
 	changed := strings.Fields(s.run("git diff --name-only released"))
 	for name := range fresh {
@@ -80,10 +98,14 @@ func (r *release) update(t *testing.T) {
 	s.run("ls migrations/2?????????????_reviews.sql")
 	s.wantTodaysTeams()
 	s.wantResourcesUntouched()
-	testFiles := "products_test.go auction_test.go reviews_test.go customers_test.go"
+	testFiles := "products_test.go orders_test.go auction_test.go reviews_test.go customers_test.go"
 	if r.commit == releasetest.Release05 {
 		s.addImportToOrders()
 		testFiles += " orders_import_test.go"
+	} else {
+		s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/aliases_test.go.txt aliases_test.go`)
+		testFiles += " clients_test.go deals_test.go folders_test.go regions_test.go purchases_test.go team_reminder_test.go" +
+			" own_code_of_06_test.go aliases_test.go"
 	}
 	s.wantWorkingApplication(testFiles)
 
@@ -118,24 +140,70 @@ func TestUpdateRefusesAnotherStarterThanThatOfGoMod(t *testing.T) {
 	}
 }
 
-// newRelease describes a committed application that a release's own command has made, with the features of some "generate" commands.
-// Its go.mod then gets this Lockstep, as with "go get", and its program is in bin/myapp.
-func newRelease(commit string, features ...string) *release {
-	return &release{commit: commit, application: application{make: func(t *testing.T) *shell {
-		newApplication.copy(t) // compiles the dependencies
-		s := newShell(t)
-		s.env["RELEASE"], s.env["COMMAND"] = releasetest.Tree(t, commit), releasetest.Build(t, commit, "./cmd/lockstep", nil)
-		s.run(`folder=$PWD && cd "$RELEASE" && "$COMMAND" new ` + updatedModule + ` "$folder"`)
-		for _, line := range features {
-			s.run(`cp chat.go kept && "$COMMAND" generate ` + line + " && mv kept chat.go") // with teams too, the chat stays the start page
+func makeApplicationOf05(t *testing.T) *shell {
+	s := beginApplicationOf05(t)
+	s.finishRelease()
+	return s
+}
+
+func makeApplicationOfBothAges(t *testing.T) *shell {
+	s := beginApplicationOf05(t)
+	s.useRelease(releasetest.Release06)
+	s.run("go mod edit -replace=" + lockstepModule + `="$RELEASE" && go mod tidy && git init -q && ` + commitAll)
+	s.run(`GOFLAGS="$GOFLAGS -n" "$COMMAND" update && mkdir data`) // with -n, the update compiles nothing
+
+	db, err := sql.Open("sqlite", filepath.Join(s.dir, "data/app.db"))
+	must(t, err)
+	_, err = db.Exec(readFile(t, "testdata/existing.sql"))
+	must(t, errors.Join(err, db.Close()))
+	s.generateWithRelease(featuresOf06)
+	s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/own_code_of_06_test.go.txt own_code_of_06_test.go`)
+	s.finishRelease()
+	return s
+}
+
+// beginApplicationOf05 lets that release's own command make an application with featuresOf05.
+func beginApplicationOf05(t *testing.T) *shell {
+	newApplication.copy(t) // compiles the dependencies
+	s := newShell(t)
+	s.useRelease(releasetest.Release05)
+	s.run(`folder=$PWD && cd "$RELEASE" && "$COMMAND" new ` + updatedModule + ` "$folder"`)
+	s.generateWithRelease(featuresOf05)
+	return s
+}
+
+func (s *shell) useRelease(commit string) {
+	s.env["RELEASE"], s.env["COMMAND"] = releasetest.Tree(s.t, commit), releasetest.Build(s.t, commit, "./cmd/lockstep", nil)
+}
+
+func (s *shell) generateWithRelease(features []string) {
+	for _, line := range features {
+		s.run(`cp chat.go kept && "$COMMAND" generate ` + line + " && mv kept chat.go") // with teams too, the chat stays the start page
+	}
+}
+
+// finishRelease gives go.mod this Lockstep, as "go get" would, builds bin/myapp, and commits the application with the tag "released".
+func (s *shell) finishRelease() {
+	if !full { // with another C runtime, SQLite takes minutes to compile
+		s.run(`go mod edit "$(go -C "$CHECKOUT" list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
+	}
+	s.run("go mod edit -replace=" + lockstepModule + `="$CHECKOUT" && go mod tidy && go build -o bin/myapp`)
+	s.run("git init -q && " + commitAll + " && git tag released")
+}
+
+// updateEditedEngine translates texts of the engine, in files that go and in one that stays, and then updates the application.
+func (s *shell) updateEditedEngine() {
+	const gone = "csvimport.templ csvimport_texts.go internal/csvfile/file.go internal/table/referrers.go"
+	s.run(`for f in ` + gone + ` internal/table/write.go; do echo '// Übersetzt' >>$f; done && ` + commitAll)
+	out, err := s.command("go tool lockstep update").CombinedOutput()
+	const onlyError = "but your edits of the engine are not carried over: read " + editsFile + "\n\n"
+	for _, want := range []string{"  " + strings.ReplaceAll(gone, " ", "\n  ") + "\n\n", "  internal/table/write.go\n\n", onlyError} {
+		if err == nil || !strings.Contains(string(out), want) {
+			s.t.Fatalf("the update ends with %v, and its output lacks %q:\n%s", err, want, out)
 		}
-		if !full { // with another C runtime, SQLite takes minutes to compile
-			s.run(`go mod edit "$(go -C "$CHECKOUT" list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
-		}
-		s.run("go mod edit -replace=" + lockstepModule + `="$CHECKOUT" && go mod tidy && go build -o bin/myapp`)
-		s.run("git init -q && " + commitAll + " && git tag released")
-		return s
-	}}}
+	}
+	s.run(`test $(grep -c '^+// Übersetzt' ` + editsFile + `) = 4 && grep Übersetzt internal/table/write.go`)
+	s.run("test ! -e internal/csvfile && test ! -e internal/csvimport")
 }
 
 // copy is application.copy, but skips the test if the history lacks the release.
@@ -157,7 +225,7 @@ func (s *shell) wantTodaysTeams() {
 
 // wantResourcesUntouched checks that the update has changed neither generated code nor a migration.
 func (s *shell) wantResourcesUntouched() {
-	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' 'clients*' migrations ':!*_templ.go'")
+	s.run("git diff --exit-code --diff-filter=a released -- " + resourceFiles + " migrations ':!*_templ.go'")
 }
 
 // addImportToOrders follows the reference, and adds a test of the result.
@@ -255,10 +323,16 @@ func (d *developer) editFile(name string) {
 	must(d.t, os.WriteFile(filepath.Join(d.dir, name), content, 0o666))
 }
 
-// wantEdits checks that no edit is lost or doubled, and that the output names each conflict and each deleted file.
+// wantEdits checks that each edit is once in its file or among the saved edits of the engine, and
+// that the output names each conflict and each deleted file.
 func (d *developer) wantEdits(out string) {
 	for word, name := range d.words {
-		content := readFile(d.t, d.dir, name)
+		var content string
+		if strings.Contains(out, " "+name+" (without your edits") {
+			content = d.run("grep '^+' " + editsFile)
+		} else {
+			content = readFile(d.t, d.dir, name)
+		}
 		if count := strings.Count(content, word); count != 1 {
 			d.t.Errorf("%s has %s %d times", name, word, count)
 		}
@@ -281,7 +355,7 @@ var (
 // finish changes only the files that the output or the compiler names. In a conflict, it takes the starter's side.
 func (d *developer) finish(out string) {
 	conflicts := conflictLine.FindAllStringSubmatch(out, -1)
-	if len(conflicts) == 0 && !strings.Contains(out, "own.go:3:9: undefined") {
+	if len(conflicts) == 0 && !strings.Contains(out, "own.go:3:9: undefined") && !strings.Contains(out, "NOT CARRIED OVER") {
 		d.t.Fatal("the command has failed, and does not say where a hand is needed")
 	}
 	for _, found := range conflicts {

@@ -5,7 +5,7 @@
 //	record, err := today.Record() // the content of the application's RecordFile
 //
 // An application keeps the starter that it has got in one file, its record. "lockstep update" compares that with today's starter, so it
-// needs neither a version number nor a download. The files of teams are a second starter, with a record of its own.
+// needs neither a version number nor a download. The files of teams and the aliases are further starters, each with a record of its own.
 package starter
 
 import (

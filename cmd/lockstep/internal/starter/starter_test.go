@@ -30,26 +30,29 @@ func folderIn(checkout string) string { return filepath.Join(checkout, "cmd/lock
 
 const checkout = "../../../.."
 
-func loadTeams(t *testing.T) Starter {
+func loadSet(t *testing.T) Set {
 	t.Helper()
 	set, err := LoadSet(os.DirFS(filepath.Dir(folderIn(checkout))))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return set.Teams
+	return set
 }
 
-// withTeams returns the files and repairs of both starters. It fails the test if both have a file of the same name.
-func withTeams(t *testing.T) Starter {
+// joinAll returns the files and repairs of all starters. It fails the test if two have a file of the same name.
+func joinAll(t *testing.T) Starter {
 	t.Helper()
-	all, teams := load(t, checkout), loadTeams(t)
-	for name, content := range teams.Files {
-		if all.Files[name] != nil {
-			t.Errorf("both starters have %s", name)
+	set := loadSet(t)
+	all := set.Main
+	for _, other := range []Starter{set.Teams, set.Aliases} {
+		for name, content := range other.Files {
+			if all.Files[name] != nil {
+				t.Errorf("two starters have %s", name)
+			}
+			all.Files[name] = content
 		}
-		all.Files[name] = content
+		all.Repairs = slices.Concat(all.Repairs, other.Repairs)
 	}
-	all.Repairs = slices.Concat(all.Repairs, teams.Repairs)
 	return all
 }
 
@@ -95,10 +98,21 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 var teamsRevisions = []string{"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a"}
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {
-	today := loadTeams(t)
+	today := loadSet(t).Teams
 	got := digest(fmt.Append(nil, today.Files, today.Repairs))
 	if len(teamsRevisions) != teamsRevision || teamsRevisions[teamsRevision-1] != got {
 		t.Errorf("teams have changed: raise teamsRevision, and append %q to teamsRevisions. Does the change belong into teamsRepairs?", got)
+	}
+}
+
+// aliasesRevisions has the digest of each revision of the aliases, from 1.
+var aliasesRevisions = []string{"AAAA"}
+
+func TestChangedAliasesHaveANewRevision(t *testing.T) {
+	today := loadSet(t).Aliases
+	got := digest(fmt.Append(nil, today.Files, today.Repairs))
+	if len(aliasesRevisions) != aliasesRevision || aliasesRevisions[aliasesRevision-1] != got {
+		t.Errorf("the aliases have changed: raise aliasesRevision, and append %q to aliasesRevisions. Is the change a repair?", got)
 	}
 }
 
@@ -115,7 +129,7 @@ func TestMigrationsStayAndNewOnesHaveTimes(t *testing.T) {
 		"20270104000000_password_failures.sql": "aef67199a4ef",
 	}
 	found := map[string]string{}
-	for name, content := range withTeams(t).Files {
+	for name, content := range joinAll(t).Files {
 		base, isMigration := strings.CutPrefix(name, "migrations/")
 		if !isMigration {
 			continue
@@ -132,7 +146,7 @@ func TestMigrationsStayAndNewOnesHaveTimes(t *testing.T) {
 }
 
 func TestRepairsNameFilesOfTheStarter(t *testing.T) {
-	today := withTeams(t)
+	today := joinAll(t)
 	for _, repair := range today.Repairs {
 		for _, name := range repair.Files {
 			if today.Files[name] == nil {

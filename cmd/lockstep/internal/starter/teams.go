@@ -38,8 +38,8 @@ var (
 
 // Set has the starters of one version of Lockstep. No path is in both.
 type Set struct {
-	Main  Starter
-	Teams Starter // it imports only modules that Main requires
+	Main           Starter
+	Teams, Aliases Starter // they import only modules that Main requires
 }
 
 // LoadSet returns today's starters from the folder _starter.
@@ -48,9 +48,26 @@ func LoadSet(folder fs.FS) (Set, error) {
 	if err != nil {
 		return Set{}, err
 	}
-	files, _ := fs.Sub(folder, "teams") // it fails only for a malformed path
-	contents, err := readFiles(files)
-	return Set{Main: main, Teams: Starter{Revision: teamsRevision, Files: contents, Repairs: teamsRepairs}}, err
+	teams, err := readFolder(folder, "teams")
+	if err != nil {
+		return Set{}, err
+	}
+	aliases, err := readFolder(folder, "aliases")
+	return Set{
+		Main:    main,
+		Teams:   Starter{Revision: teamsRevision, Files: teams, Repairs: teamsRepairs},
+		Aliases: Starter{Revision: aliasesRevision, Files: aliases, Repairs: aliasesRepairs},
+	}, err
+}
+
+func readFolder(parent fs.FS, name string) (map[string][]byte, error) {
+	files, _ := fs.Sub(parent, name) // it fails only for a malformed path
+	return readFiles(files)
+}
+
+// Equal reports whether two sets are the same.
+func (s Set) Equal(other Set) bool {
+	return s.Main.Equal(other.Main) && s.Teams.Equal(other.Teams) && s.Aliases.Equal(other.Aliases)
 }
 
 // MainFiles returns the part of the folder _starter that "lockstep new" copies.

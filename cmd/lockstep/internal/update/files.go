@@ -53,13 +53,23 @@ func restore(root *os.Root, files []file) error {
 
 func (f file) store(root *os.Root) error {
 	if f.content == nil {
-		if err := root.Remove(f.name); !errors.Is(err, fs.ErrNotExist) {
+		if err := root.Remove(f.name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
+		removeEmptyFolders(root, filepath.Dir(f.name))
 		return nil
 	}
 	if err := root.MkdirAll(filepath.Dir(f.name), 0o777); err != nil {
 		return err
 	}
 	return root.WriteFile(f.name, f.content, 0o666)
+}
+
+// removeEmptyFolders removes a folder and those above it, as long as they are empty. Git would not show that they have stayed.
+func removeEmptyFolders(root *os.Root, folder string) {
+	for ; folder != "."; folder = filepath.Dir(folder) {
+		if info, err := root.Lstat(folder); err != nil || !info.IsDir() || root.Remove(folder) != nil {
+			return
+		}
+	}
 }

@@ -100,6 +100,26 @@ func (r repository) mergeFile(ctx context.Context, v versions) (content []byte, 
 	return []byte(result), true, err
 }
 
+// diff returns the changes between two versions of a file, in Git's format.
+func diff(ctx context.Context, name string, old, own []byte) (text string, err error) {
+	scratch, err := os.MkdirTemp("", "lockstep-update-")
+	if err != nil {
+		return "", err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+
+	before, after := file{"starter/" + name, old}, file{"yours/" + name, append([]byte{}, own...)}
+	if err := (&application{folder: scratch}).write([]file{before, after}); err != nil {
+		return "", err
+	}
+	text, err = repository{scratch}.run(ctx, nil,
+		"diff", "--no-index", "--no-color", "--no-ext-diff", "--no-prefix", "--text", "--", before.name, after.name)
+	if exitCode(err) == 1 && text != "" { // the files differ
+		return text, nil
+	}
+	return text, err
+}
+
 // stage puts the update into the index as "git merge" would. So a commit or an undo cannot separate the record from the files, Git refuses
 // to commit a conflict, and editors offer their tools for merges.
 func (r repository) stage(ctx context.Context, files []file, conflicts []change) error {

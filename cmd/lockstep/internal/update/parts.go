@@ -3,12 +3,13 @@ package update
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
-// part is a starter that the application has: the main one, or that of teams.
+// part is a starter that the application has: the main one, that of teams, or the aliases.
 type part struct {
 	name       string // as a sentence has it
 	recordFile string
@@ -40,6 +41,12 @@ func (app *application) parts(today starter.Set) ([]part, error) {
 	case errors.Is(err, starter.ErrLostTeamsRecord):
 		return nil, fmt.Errorf("%w, so they would miss their repairs: restore it as Lockstep's docs/reference/update.md says", err)
 	case !errors.Is(err, starter.ErrNoTeams):
+		return nil, err
+	}
+
+	if aliases, err := starter.AliasesOf(files); err == nil {
+		parts = append(parts, aliasesPart(aliases, today.Aliases))
+	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 

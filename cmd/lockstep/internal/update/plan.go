@@ -20,6 +20,7 @@ type plan struct {
 	repairs  []starter.Repair
 	isFirst  bool   // the application has no record yet
 	parts    []part // for the records
+	engine   engineReport
 }
 
 // outcome is the word with which the output names a change.
@@ -48,6 +49,7 @@ type change struct {
 	outcome outcome
 	reason  string
 	writes  []file // the file itself, and the code of a template
+	edits   string // a diff of the developer's edits, if the file loses them
 }
 
 // planner has the rendered files of the records and of today's starters.
@@ -85,6 +87,7 @@ func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
 			p.changes = append(p.changes, c)
 		}
 	}
+	p.engine = pl.reportEngine(p.changes)
 	return p, nil
 }
 
@@ -151,6 +154,8 @@ func (pl planner) combine(ctx context.Context, c change) (change, error) {
 		return c.write(updated, withLineEndsOf(c.own, c.next)), nil
 	case bytes.Equal(own, c.next):
 		return c, nil
+	case pl.isReplacedByLibrary(c.source):
+		return pl.dropEdits(ctx, c)
 	case slices.ContainsFunc([][]byte{c.old, own, c.next}, starter.IsBinary):
 		c.outcome, c.reason = conflict, "it is not a text in UTF-8, so it stays as it is"
 		return c, nil
@@ -198,10 +203,16 @@ func (p plan) files() ([]file, error) {
 	for _, c := range p.changes {
 		files = append(files, c.writes...)
 	}
+	if len(p.engine.dropped) > 0 {
+		files = append(files, file{editsFile, p.engine.edits})
+	}
 	for _, part := range p.parts {
 		record, err := part.today.Record()
 		if err != nil {
 			return nil, err
+		}
+		if part.recordFile == starter.AliasesRecordFile && len(part.today.Files) == 0 { // the developer has deleted all of them
+			record = nil
 		}
 		files = append(files, file{part.recordFile, record})
 	}

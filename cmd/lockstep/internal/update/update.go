@@ -6,7 +6,8 @@
 //
 // Each file has three versions: the old one in the application's record, the new one in today's starter, and the developer's own.
 // An application with teams has two starters, and the command treats their files as one set (parts.go). It trusts a record only if the files
-// agree with it (undone.go).
+// agree with it (undone.go). An application of 0.5 or 0.6 loses its copy of the engine of the lists (engine.go), and can get a third starter
+// in its place (aliases.go).
 //
 // The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
 // (merge.go). It then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
@@ -78,6 +79,9 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 			return err
 		}
 	}
+	if parts, err = app.withAliases(ctx, parts, today.Aliases); err != nil {
+		return err
+	}
 	if !slices.ContainsFunc(parts, part.hasChanged) {
 		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
 		return err
@@ -94,7 +98,7 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 		return err
 	}
 	if isDryRun {
-		_, err := fmt.Fprintf(stdout, "%s%s\nThis was a dry run, and nothing has changed.\n", p.listChanges(), p.listRepairs())
+		_, err := fmt.Fprintf(stdout, "%s%s%s\nThis was a dry run, and nothing has changed.\n", p.listChanges(), p.listRepairs(), p.engine)
 		return err
 	}
 	if err := app.git.checkCommitted(ctx); err != nil {
@@ -156,12 +160,12 @@ func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) err
 	if err := app.write(files); err != nil {
 		return err
 	}
-	problems := []error{p.conflictError(), app.git.stage(context.WithoutCancel(ctx), files, p.conflicts())}
+	problems := []error{p.conflictError(), p.engine.err(), app.git.stage(context.WithoutCancel(ctx), files, p.conflicts())}
 	show := func(text string) {
 		_, err := io.WriteString(stdout, text)
 		problems = append(problems, err)
 	}
-	show(p.listChanges() + p.listRepairs() + "\n")
+	show(p.listChanges() + p.listRepairs() + p.engine.String() + "\n")
 	if p.canBuild() {
 		show("Building the application and its tests, which can take a minute.\n")
 		problems = append(problems, app.build(ctx))

@@ -40,7 +40,8 @@ func starterOf(files texts) starter.Starter {
 type project struct {
 	t      *testing.T
 	folder string
-	teams  starter.Starter // those of the installed Lockstep
+
+	teams, aliases starter.Starter // those of the installed Lockstep
 }
 
 const module = "example.org/shop"
@@ -111,7 +112,7 @@ func (p project) files() texts {
 func (p project) update(today starter.Starter, args string, wants ...string) string {
 	p.t.Helper()
 	var out strings.Builder
-	if err := Run(p.t.Context(), p.folder, starter.Set{Main: today, Teams: p.teams}, strings.Fields(args), &out); err != nil {
+	if err := Run(p.t.Context(), p.folder, starter.Set{Main: today, Teams: p.teams, Aliases: p.aliases}, strings.Fields(args), &out); err != nil {
 		out.WriteString("FAILED: " + err.Error())
 	} else {
 		out.WriteString("OK")
