@@ -85,7 +85,10 @@ func TestRecordHasTheWholeStarterAndAlwaysTheSameBytes(t *testing.T) {
 func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(content)) }
 
 // revisions has the digest of each revision of the starter, from 1.
-var revisions = []string{"f72e9da8e27d", "9dd403a0bad6", "5693d008f954", "b0bd11bba323", "957f7b537113", "01e69f343b20", "17683700330f", "5dc849c04da6", "eee4006f7f2c"}
+var revisions = []string{
+	"f72e9da8e27d", "9dd403a0bad6", "5693d008f954", "b0bd11bba323", "957f7b537113", "01e69f343b20", "17683700330f", "5dc849c04da6",
+	"eee4006f7f2c", "69ab55c0484f",
+}
 
 func TestChangedStarterHasANewRevision(t *testing.T) {
 	today := load(t, checkout)
@@ -95,7 +98,7 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 }
 
 // teamsRevisions has the digest of each revision of the files of teams, from 1.
-var teamsRevisions = []string{"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a"}
+var teamsRevisions = []string{"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a", "e9fb9d2d62c3"}
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {
 	today := loadSet(t).Teams
@@ -106,7 +109,7 @@ func TestChangedTeamsHaveANewRevision(t *testing.T) {
 }
 
 // aliasesRevisions has the digest of each revision of the aliases, from 1.
-var aliasesRevisions = []string{"AAAA"}
+var aliasesRevisions = []string{"53037605e829"}
 
 func TestChangedAliasesHaveANewRevision(t *testing.T) {
 	today := loadSet(t).Aliases
