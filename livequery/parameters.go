@@ -1,44 +1,15 @@
 package livequery
 
 import (
-	"cmp"
 	"database/sql/driver"
-	"encoding"
-	"encoding/json"
 	"fmt"
 	"reflect"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/querydef"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
-
-// lostField returns the name of a field in typ that JSON leaves out, or "". The function of a query would always get its zero value.
-func lostField(typ reflect.Type, seen map[reflect.Type]bool) string {
-	if seen[typ] || encodesItself(typ) {
-		return ""
-	}
-	seen[typ] = true
-	switch typ.Kind() {
-	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
-		return lostField(typ.Elem(), seen)
-	case reflect.Struct:
-		for field := range typ.Fields() {
-			if !field.IsExported() && !field.Anonymous || field.Tag.Get("json") == "-" {
-				return field.Name
-			}
-			if inner := lostField(field.Type, seen); inner != "" {
-				return field.Name + "." + inner
-			}
-		}
-		return repeatedName(typ, map[string]bool{})
-	}
-	return ""
-}
-
-func encodesItself(typ reflect.Type) bool {
-	return typ.Implements(reflect.TypeFor[json.Marshaler]()) || typ.Implements(reflect.TypeFor[encoding.TextMarshaler]())
-}
 
 // keyReader returns a function that finds the value of a column in parameters of this type.
 func keyReader(parameters reflect.Type, column string) (func(any) (string, error), error) {
@@ -47,7 +18,7 @@ func keyReader(parameters reflect.Type, column string) (func(any) (string, error
 	}
 	if parameters.Kind() == reflect.Struct {
 		for field := range parameters.Fields() {
-			if strings.EqualFold(jsonName(field), column) && isKey(field.Type) {
+			if strings.EqualFold(querydef.JSONName(field), column) && isKey(field.Type) {
 				return func(p any) (string, error) { return keyText(reflect.ValueOf(p).FieldByIndex(field.Index).Interface()) }, nil
 			}
 		}
@@ -78,27 +49,4 @@ func keyText(key any) (text string, err error) {
 		return fmt.Sprint(value), nil
 	}
 	return "", fmt.Errorf("the key of a live query is a %T for the database, must be an integer, a string or a UUID", value)
-}
-
-// repeatedName returns a JSON name that a struct has twice, with those of the structs that it embeds, or "".
-func repeatedName(typ reflect.Type, seen map[string]bool) string {
-	for field := range typ.Fields() {
-		if field.Anonymous && field.Type.Kind() == reflect.Struct && field.Tag.Get("json") == "" {
-			if name := repeatedName(field.Type, seen); name != "" {
-				return name
-			}
-			continue
-		}
-		name := jsonName(field)
-		if seen[name] {
-			return name
-		}
-		seen[name] = true
-	}
-	return ""
-}
-
-func jsonName(field reflect.StructField) string {
-	name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-	return cmp.Or(name, field.Name)
 }

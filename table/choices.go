@@ -18,6 +18,7 @@ type Source struct {
 	Table  string
 	Label  string            // SQL for what users see; a row without a label is not offered
 	Detail string            // SQL for a text that follows the label of choices whose labels are equal, or ""
+	Order  string            // SQL to sort by, or "" for the order in which a list has the labels
 	Reads  map[string]string // the tables of subqueries in this SQL, in the form of Def.Reads
 
 	// For a table without the column of the scope, set one of these.
@@ -63,8 +64,8 @@ func NewChoices[L any, S ~string](name string, scope Scope[S], source Source) *C
 
 func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *untypedChoices {
 	source := &rows.Source{
-		Table: s.Table, Label: s.Label, LabelType: label, Detail: s.Detail, KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key),
-		InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
+		Table: s.Table, Label: s.Label, LabelType: label, Detail: s.Detail, Order: s.Order,
+		KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key), InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
 	}
 	tables := reads{s.Table: ""}
 	if scope.column != "" && !s.IsShared && s.Where == "" {

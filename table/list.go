@@ -5,12 +5,13 @@ import (
 	"database/sql"
 	"net/http"
 	"net/url"
+	"reflect"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/internal/querydef"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -70,9 +71,10 @@ type Filter[S ~string] interface {
 	listState() ListState[S]
 }
 
-// List is the live query for one page of a list.
+// List is the live query for one page of a list. Like a livequery.Query, it is an actors.AnyType for runtime.Config.Types, and an
+// actors.Observed for components.
 type List[F Filter[S], T any, S ~string] struct {
-	*livequery.Query[F, Page[T]]
+	actors.Observed[Page[T], Page[T]]
 	query func(F) Query[T]
 }
 
@@ -81,24 +83,35 @@ type List[F Filter[S], T any, S ~string] struct {
 //
 //go:noinline
 func NewList[F Filter[S], T any, S ~string](name string, t *Table[T, S], query func(F) Query[T]) *List[F, T, S] {
-	live := livequery.New(name, func(ctx context.Context, tx *sql.Tx, f F) (Page[T], error) {
-		return query(f).Page(ctx, tx, f.listState().Page)
+	l := &List[F, T, S]{query: query}
+	l.Observed = define[Page[T]](name, reflect.TypeFor[F](), func(ctx context.Context, tx, filter any) (any, error) {
+		f := filter.(F)
+		page, err := query(f).Page(ctx, tx.(*sql.Tx), f.listState().Page)
+		return &page, err
 	})
-	follow(live, t.table.listReads, t.table.scope)
-	return &List[F, T, S]{live, query}
+	follow(l, t.table.listReads, t.table.scope)
+	return l
 }
+
+// With addresses the page for a filter, for views.Object.
+func (l *List[F, T, S]) With(filter F) actors.Ref[Page[T]] {
+	return actors.LiveQueryRef(l.Actor(), filter)
+}
+
+// Definition implements actors.AnyType.
+func (l *List[F, T, S]) Definition() *actors.Definition { return l.Actor().Definition() }
 
 // Every sets after how long a page is read again although no table has changed. The default is 15 minutes. Shorten it if the query
 // reads the clock, as a filter "overdue" does. Call it where the list is defined.
 func (l *List[F, T, S]) Every(d time.Duration) *List[F, T, S] {
-	l.Query.Every(d)
+	querydef.SetEvery(l.Definition().LiveQuery, d)
 	return l
 }
 
 // Readers returns the rule for who may see the list of a scope, and export it. For rows that belong to a user, the function must
 // compare the scope with the user of the context.
 func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(l.Query, ruleWithoutType(may))
+	return readers(l, ruleWithoutType(may))
 }
 
 // Export returns a handler that sends all pages of the list as a CSV file, with the name of the list. It asks the rule of [List.Readers]
@@ -106,7 +119,7 @@ func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) ac
 //
 //go:noinline
 func (l *List[F, T, S]) Export(live *web.Live, e *Engine, filterOf func(*http.Request) F) http.HandlerFunc {
-	return e.export(live, l.Query, func(r *http.Request) (string, *rows.Query, error) {
+	return e.export(live, l, func(r *http.Request) (string, *rows.Query, error) {
 		f := filterOf(r)
 		ref := l.With(f)
 		return ref.ID(), l.query(f).query, ref.Check()

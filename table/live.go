@@ -2,11 +2,14 @@ package table
 
 import (
 	"context"
+	"database/sql"
 	"maps"
+	"reflect"
 	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/querydef"
 	"github.com/lockstep-go/lockstep/internal/rule"
 )
 
@@ -29,6 +32,14 @@ func (r reads) add(more map[string]string) {
 		}
 		r[table] = column
 	}
+}
+
+// define returns a live query whose result is a T. Unlike livequery.New, it adds no methods that an application would compile for each table.
+//
+//go:noinline
+func define[T any](name string, parameters reflect.Type, read querydef.ReadFunc) actors.Observed[T, T] {
+	def := querydef.New(reflect.TypeFor[*sql.Tx](), parameters, nil, read)
+	return actors.Observable(actors.DefineLiveQuery[T](name, def), "result", func(result T) T { return result })
 }
 
 // follow gives a live query its tables, those of the scope's rules, and its interval. Its parameters must be scoped.

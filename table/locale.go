@@ -8,6 +8,7 @@ import (
 // Locale stands for English, and each field may be zero. Do not change it after a table has got it.
 type Locale struct {
 	// Language is a BCP 47 tag, such as "de-DE". It decides the order of texts, the marks in numbers, and the separator of an export.
+	// Forms get their language from web.Config.Language, so return the same tag there.
 	Language string
 	// Translate is as in web.Config. It gets the package's texts, which web.Texts lists, and the labels of fields, tables and imports. If
 	// it has no translation, the package uses its own for German. A placeholder such as {count} is filled afterwards.

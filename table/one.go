@@ -4,10 +4,11 @@ import (
 	"context"
 	"database/sql"
 	"net/http"
+	"reflect"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/internal/querydef"
 )
 
 // RowRef names one row. Make it with [Table.RefOf] or [ListState.Ref], because it can get more fields.
@@ -24,8 +25,9 @@ func (t *Table[T, S]) RefOf(r *http.Request, id string) RowRef[S] {
 }
 
 // One is the live query for one row with its lines. Its result is the zero value if there is no such row, so that a page can say so.
+// It is used like a [List].
 type One[T any, S ~string] struct {
-	*livequery.Query[RowRef[S], T]
+	actors.Observed[T, T]
 	table *untypedTable
 }
 
@@ -33,22 +35,32 @@ type One[T any, S ~string] struct {
 //
 //go:noinline
 func NewOne[T any, S ~string](name string, t *Table[T, S]) *One[T, S] {
-	live := livequery.New(name, func(ctx context.Context, tx *sql.Tx, ref RowRef[S]) (T, error) {
-		return t.In(ref.Scope).Read(ctx, tx, ref.ID)
+	o := &One[T, S]{table: t.table}
+	o.Observed = define[T](name, reflect.TypeFor[RowRef[S]](), func(ctx context.Context, tx, parameters any) (any, error) {
+		ref, row := parameters.(RowRef[S]), new(T)
+		return row, o.table.In(string(ref.Scope)).Read(ctx, tx.(*sql.Tx), ref.ID, row)
 	})
-	follow(live, t.table.rowReads, t.table.scope)
-	return &One[T, S]{live, t.table}
+	follow(o, t.table.rowReads, t.table.scope)
+	return o
 }
+
+// With addresses a row, for views.Object. A handler reads it with the method Snapshot of the result.
+func (o *One[T, S]) With(ref RowRef[S]) actors.Ref[T] {
+	return actors.LiveQueryRef(o.Actor(), ref)
+}
+
+// Definition implements actors.AnyType.
+func (o *One[T, S]) Definition() *actors.Definition { return o.Actor().Definition() }
 
 // Every is like [List.Every].
 func (o *One[T, S]) Every(d time.Duration) *One[T, S] {
-	o.Query.Every(d)
+	querydef.SetEvery(o.Definition().LiveQuery, d)
 	return o
 }
 
 // Readers returns the rule for who may see the rows of a scope, and download their files. It is like [List.Readers].
 func (o *One[T, S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(o.Query, ruleWithoutType(may))
+	return readers(o, ruleWithoutType(may))
 }
 
 // File returns the file in the field with a name in JSON, for web.Live.File. It asks the rule of [One.Readers]. If there is no such row,

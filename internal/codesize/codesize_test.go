@@ -28,6 +28,7 @@ var limits = []struct {
 	{"OneRead", 4_000},
 	{"OneEffect", 7_000},
 	{"OneList", 4_200},
+	{"OneTable", 77_000}, // with its two live queries,
 }
 
 // function matches the line with which a function begins in the compiler's assembly listing.

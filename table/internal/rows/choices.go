@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"reflect"
@@ -18,10 +19,10 @@ var textNoChoice = texts.New("This no longer exists. Choose another.")
 
 // Source has the rows to which a field can refer.
 type Source struct {
-	Table, Label, Detail string
-	LabelType            reflect.Type
-	KeyColumn            string // with Key, of an existing table
-	Key                  statement.KeyType
+	Table, Label, Detail, Order string
+	LabelType                   reflect.Type
+	KeyColumn                   string // with Key, of an existing table
+	Key                         statement.KeyType
 
 	InScope    string // the condition for the rows of a scope, whose id is ?, or "" for all rows
 	NeedsScope bool   // the empty id has no choices
@@ -94,13 +95,11 @@ func (s *Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) (found []C
 
 // query selects the id, the label and the detail of the rows that a lookup may find.
 func (s *Source) query(lookup Lookup) statement.Query {
-	order, detail := s.Label, "NULL"
+	filled := s.Label // is NULL for a row without a label
 	if isText(s.LabelType) {
-		order = textOrder(s.Label)
+		filled = textOrder(s.Label)
 	}
-	if s.Detail != "" {
-		detail = s.Detail
-	}
+	order, detail := cmp.Or(s.Order, filled), cmp.Or(s.Detail, "NULL")
 	table := statement.Quote(s.Table)
 	q := statement.Query{Select: "id", From: table, ID: "id", Order: " ORDER BY " + order + ", id"}
 	if s.Key != 0 {
@@ -115,7 +114,7 @@ func (s *Source) query(lookup Lookup) statement.Query {
 	if lookup.ID != "" {
 		q.WhereKey(s.Key, lookup.ID)
 	} else {
-		q.Where(order + " IS NOT NULL")
+		q.Where(filled + " IS NOT NULL")
 	}
 	return q
 }

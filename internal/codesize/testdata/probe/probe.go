@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -26,6 +27,7 @@ type (
 	OneRead    struct{ OneRead, Other string }
 	OneEffect  struct{ OneEffect, Other string }
 	OneList    struct{ OneList, Other string }
+	OneTable   struct{ OneTable, Other string }
 )
 
 // State is that of an actor type which the application already has, so its code does not count.
@@ -72,4 +74,19 @@ func Effect(perform func(context.Context, actors.EffectCall[OneEffect]) (int, er
 
 func List(read func(State) []OneList, key func(OneList) string, frame func() templ.Component, item func(OneList) templ.Component) any {
 	return views.List("list", actors.Observable(states, "items", read), key, frame, item)
+}
+
+// OneTableFilter is the filter of a list.
+type OneTableFilter struct {
+	table.ListState[string]
+	OneTable string
+}
+
+// Table has all that a generated resource uses of the package, with its two live queries.
+func Table(l *web.Live, e *table.Engine, scope table.Scope[string], may func(context.Context, string) error) []any {
+	rows := table.New[OneTable](scope, table.Def{})
+	list := table.NewList("list", rows, func(f OneTableFilter) table.Query[OneTable] { return rows.List(f.ListState) })
+	one := table.NewOne("one", rows)
+	export := list.Export(l, e, func(r *http.Request) OneTableFilter { return OneTableFilter{ListState: rows.StateOf(r)} })
+	return []any{rows, list.Readers(may), one.Readers(may), export, table.NewImport("import", "Import", rows, may)}
 }
