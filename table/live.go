@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/querydef"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 )
 
 // readAgainAfter is when a result is read again without a change. Triggers count all changes, so it only repairs what they have missed.
@@ -42,16 +43,24 @@ func define[T any](name string, parameters reflect.Type, read querydef.ReadFunc)
 	return actors.Observable(actors.DefineLiveQuery[T](name, def), "result", func(result T) T { return result })
 }
 
-// follow gives a live query its tables, those of the scope's rules, and its interval. Its parameters must be scoped.
+// follow gives a live query its tables, those of the scope's rules, and its interval. Its parameters must suit scopeIDOf.
 func follow(query actors.AnyType, tables reads, scope untypedScope) {
 	all, def := maps.Clone(tables), query.Definition().LiveQuery
 	all.add(scope.ruleReads)
 	def.Tables, def.RuleTables, def.Every = slices.Sorted(maps.Keys(all)), slices.Sorted(maps.Keys(scope.ruleReads)), readAgainAfter
 	for table, column := range all {
 		if column != "" && scope.column != "" {
-			def.Keys[table] = actors.LiveQueryKey{Column: column, Value: func(p any) (string, error) { return p.(scoped).scopeID(), nil }}
+			def.Keys[table] = actors.LiveQueryKey{Column: column, Value: scopeIDOf}
 		}
 	}
+}
+
+// scopeIDOf returns the scope in parameters that are scoped, or in those of an import, whose package cannot give them that method.
+func scopeIDOf(parameters any) (string, error) {
+	if address, ok := parameters.(csvimport.Address); ok {
+		return address.Scope, nil
+	}
+	return parameters.(scoped).scopeID(), nil
 }
 
 // scopeRule is the function of a rule without the type of its scope.
