@@ -14,6 +14,7 @@ type claim string
 func identifier(name string) claim { return claim("the identifier " + name) }
 
 // registrars says what the first text among the arguments of a function names. A method has no receiver here.
+// The functions that end with ChoicesOf are those of the starter of release 0.6.
 var registrars = map[string]string{
 	"actors.Define":         "the actor type or live query",
 	"actors.Job":            "the job",
@@ -22,6 +23,8 @@ var registrars = map[string]string{
 	"table.TeamChoicesOf":   "the actor type or live query",
 	"table.MemberChoicesOf": "the actor type or live query",
 	"table.SharedChoicesOf": "the actor type or live query",
+	"table.NewList":         "the actor type or live query",
+	"table.NewOne":          "the actor type or live query",
 	"table.NewChoices":      "the actor type or live query",
 	"views.DefineForm":      "the form",
 	"Get":                   "the route GET",

@@ -45,10 +45,10 @@ type existingTable struct {
 	key   *catalog.Column
 	title *field
 
-	NewID   string            // the constant of package table, or ""
-	Fill    map[string]string // SQL, by the name of a column
-	lacking []string          // the columns that a new row needs, and that nothing gives it
-	notes   []string
+	makesKeys bool              // the application assigns the key of a new row
+	filled    map[string]string // SQL, by the name of a column
+	lacking   []string          // the columns that a new row needs, and that nothing gives it
+	notes     []string
 }
 
 func planExisting(app *application, request request, migrations migrations) (addition, error) {
@@ -179,7 +179,7 @@ func (r *resource) adopt(db *catalog.Database, typed string) error {
 	case isSecret(key):
 		return fmt.Errorf("the key %s of %s looks like a secret, and the address of each row would show it", key.Name, t.Name)
 	}
-	r.Existing = &existingTable{db: db, table: t, key: key, Fill: map[string]string{}}
+	r.Existing = &existingTable{db: db, table: t, key: key, filled: map[string]string{}}
 	return nil
 }
 
@@ -239,7 +239,7 @@ func (r *resource) adoptColumns(named []string) error {
 	if err != nil {
 		return err
 	}
-	isKeyEntered := e.decideNewID()
+	isKeyEntered := e.decideNewKey()
 	if isKeyEntered && !slices.Contains(chosen, e.key) {
 		chosen = slices.Insert(chosen, 0, e.key)
 	}
@@ -284,8 +284,8 @@ func (e *existingTable) chooseColumns(named []string) ([]*catalog.Column, error)
 	return chosen, nil
 }
 
-// decideNewID finds out where the key of a new row comes from. It reports whether users must enter it.
-func (e *existingTable) decideNewID() bool {
+// decideNewKey finds out where the key of a new row comes from. It reports whether users must enter it.
+func (e *existingTable) decideNewKey() bool {
 	const uuidLength = 36
 	key := e.key
 	holdsUUID := key.Type == catalog.UUID || key.Declared == "uuid" ||
@@ -295,10 +295,10 @@ func (e *existingTable) decideNewID() bool {
 		return true
 	case key.HasDefault():
 	case key.Type == catalog.Integer:
-		e.NewID = "NextNumber"
-		e.notef("The database does not assign %s, so a new row gets the highest one plus 1. If another program assigns it, change NewID.", key.Name)
+		e.makesKeys = true
+		e.notef("The database does not assign %s, so a new row gets the highest one plus 1. If another program assigns it, remove MakesKeys.", key.Name)
 	case holdsUUID:
-		e.NewID = "RandomUUID"
+		e.makesKeys = true
 		e.notef("The database does not assign %s, so a new row gets a random UUID.", key.Name)
 	default:
 		return true
@@ -312,17 +312,17 @@ func (e *existingTable) fill(c *catalog.Column) {
 	switch {
 	case !isUsableColumn(c.Name), c.HasOwnFormat:
 	case isAutomaticTime(c):
-		e.Fill[c.Name] = "CURRENT_TIMESTAMP"
+		e.filled[c.Name] = "CURRENT_TIMESTAMP"
 	case c.Declared == "tsvector":
-		e.Fill[c.Name] = "''"
+		e.filled[c.Name] = "''"
 	case strings.HasSuffix(c.Declared, "[]"), c.Declared == "json", c.Declared == "jsonb":
-		e.Fill[c.Name] = "'{}'"
+		e.filled[c.Name] = "'{}'"
 	}
-	if e.Fill[c.Name] == "" {
+	if e.filled[c.Name] == "" {
 		e.lacking = append(e.lacking, c.Name)
 		return
 	}
-	e.notef("%s must have a value and has no default, so a new row gets %s, unless a trigger sets it.", c.Name, e.Fill[c.Name])
+	e.notef("%s must have a value and has no default, so a new row gets %s, unless a trigger sets it.", c.Name, e.filled[c.Name])
 }
 
 func (e *existingTable) notef(format string, values ...any) {
@@ -366,15 +366,13 @@ func (r *resource) IDTags() string {
 	return fmt.Sprintf("db:%q fieldtag:%q", dbTagOf(r.Existing.key), "key"+textIf(r.Existing.key.IsPadded, ",padded"))
 }
 
-// Key returns the constant of package table for the type of the key.
-func (e *existingTable) Key() string { return keyTypeOf(e.key) }
-
+// keyTypeOf returns the constant of package table for the type of a key.
 func keyTypeOf(c *catalog.Column) string {
-	return map[catalog.Type]string{catalog.Integer: "IntegerKey", catalog.UUID: "UUIDKey", catalog.Text: "TextKey"}[c.Type]
+	return "table." + map[catalog.Type]string{catalog.Integer: "IntegerKey", catalog.UUID: "UUIDKey", catalog.Text: "TextKey"}[c.Type]
 }
 
-// Constraints returns the field that each check and unique index concerns, by the name that PostgreSQL reports.
-func (r *resource) Constraints() map[string]name {
+// constraints returns the field that each check and unique index concerns, by the name that PostgreSQL reports.
+func (r *resource) constraints() map[string]name {
 	fields := map[string][]name{}
 	for _, f := range r.fieldsWhere(func(f *field) bool { return !f.stored.isReadOnly }) {
 		for _, constraint := range f.stored.column.Constraints {

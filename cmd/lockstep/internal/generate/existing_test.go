@@ -81,7 +81,7 @@ func TestExistingTableGetsAScreenWithoutAMigration(t *testing.T) {
 		if got := strings.Join(slices.Sorted(maps.Keys(changed)), " "); got != want {
 			t.Errorf("changed %s, want %s", got, want)
 		}
-		wantWords(t, changed["tracks.go"], `db:"TrackId" fieldtag:"key"`, `db:"\"Unit Price\""`, "in.UnitPrice.Fits(10, 2)", `listTracks, "Track", "Album")`)
+		wantWords(t, changed["tracks.go"], `db:"TrackId" fieldtag:"key"`, `db:"\"Unit Price\""`, "in.UnitPrice.Fits(10, 2)", `KeyColumn: "AlbumId"`)
 		wantWords(t, changed["tracks.templ"], `@ui.TextArea("Lyrics"`, `@ui.TextField("Name"`)
 	})
 }
@@ -266,9 +266,9 @@ func TestTypesOfPostgreSQLBecomeFields(t *testing.T) {
 		CREATE TABLE sale (id int PRIMARY KEY) PARTITION BY RANGE (id);
 		CREATE TABLE early_sale PARTITION OF sale FOR VALUES FROM (1) TO (9)`)
 	wantWords(t, f.adopt("--shared --table film films"), "age is only shown", "n is only shown", "words is left out")
-	wantWords(t, f.files()["films.go"], "Key: table.UUIDKey", `table.Fill{"words": "''"}`, `{"film_title_key": "title", "year_check": "made"}`,
+	wantWords(t, f.files()["films.go"], "Key: table.UUIDKey", `{ "words": "''", }`, `{ "film_title_key": "title", "year_check": "made", }`,
 		"from -32,768 to 32,767", "Enter 1 to 20 characters.", `[]string{"G", "PG-13"}`, "title,line,padded,", `"utc,sort,export" label:"Shown (UTC)"`)
-	wantWords(t, f.files()["films.templ"], `Film{Rating: "PG-13"}`, `@ui.ReadOnlyField("Age"`)
+	wantWords(t, f.files()["films.templ"], `Film{ Rating: "PG-13", }`, `@ui.ReadOnlyField("Age"`)
 	wantWords(t, f.adopt("--shared --table sale sales"), "the highest one plus 1")
 	f.refuses("--shared --table early_sale early_sales", "a partition of sale")
 }

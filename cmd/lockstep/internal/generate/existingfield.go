@@ -347,7 +347,7 @@ func (f *field) storedInput() string {
 	switch {
 	case c.Type == catalog.Bool && !f.IsOptional:
 		input = f.expand(f.kind.required.input)
-	case !f.mayBeEmpty() && (!f.usesDefault() || f.Initial() != ""):
+	case !f.mayBeEmpty() && (!f.usesDefault() || f.initial() != ""):
 		input += ", ui.Required"
 	case f.usesDefault() && !f.isChosen() && !hasEmptyDefault:
 		input += textIf(!f.mayBeEmpty(), ", ui.Required")
@@ -366,15 +366,15 @@ func (f *field) storedInput() string {
 func (f *field) Text() string {
 	switch {
 	case f.IsReference():
-		return f.expand("table.Reference(row.$Field, row.$Name)")
+		return f.expand("value.Reference(row.$Field, row.$Name)")
 	case f.kind.goType == "string":
 		return f.expand("row.$Name")
 	}
 	return f.expand("value.Format(row.$Name)")
 }
 
-// Initial returns the code for the value that the field has in the dialog of a new row, or "" if it is empty.
-func (f *field) Initial() string {
+// initial returns the code for the value that the field has in the dialog of a new row, or "" if it is empty.
+func (f *field) initial() string {
 	if f.stored == nil {
 		if f.Values == nil || f.IsOptional {
 			return ""
@@ -393,19 +393,8 @@ func (f *field) Initial() string {
 	return ""
 }
 
-// ExistingKey returns the constant of package table for the key to which the field refers, or "" if a migration has created that table.
-func (t target) ExistingKey() string {
-	if t.existing == nil {
-		return ""
-	}
-	return keyTypeOf(t.existing.referred)
-}
-
-// ExistingID returns the column to which the field refers.
-func (t target) ExistingID() string { return t.existing.referred.Name }
-
-// From returns the table for a JOIN.
-func (t target) From() string {
+// from returns the table for a JOIN.
+func (t target) from() string {
 	if t.existing == nil {
 		return string(t.Table)
 	}

@@ -190,7 +190,7 @@ func (t *existingTarget) label(prefix string) string {
 	return joinedNames(t.naming, prefix)
 }
 
-// reads is target.Reads.
+// reads is target.reads.
 func (t *existingTarget) reads() []string {
 	if t.parent == nil {
 		return nil

@@ -28,7 +28,7 @@ func (f *field) expand(piece string) string {
 		case "values": // productCategoryChoices
 			return f.Variable()
 		case "choices": // productCategoryChoices.In(team)
-			return f.expand("$values" + textIf(f.of.IsTeam, ".In(team)") + textIf(f.IsMember(), ".WithStored(row.$Field, row.$Name)"))
+			return f.choices()
 		case "head": // "Category", "category"
 			return f.Head()
 		case "label": // "Category"
@@ -38,10 +38,10 @@ func (f *field) expand(piece string) string {
 				return fmt.Sprintf("%q, line.Name(%q)", f.Label(), f.Column())
 			}
 			return fmt.Sprintf("%q, %q", f.Label(), f.Column())
-		case "listedFile":
-			return f.fileAddress("f.Team")
-		case "editedFile":
-			return f.fileAddress("team")
+		case "file":
+			return f.fileAddress()
+		case "filter": // f.Category
+			return "f." + f.InFilter()
 		case "required":
 			return textIf(!f.IsOptional, ", ui.Required")
 		case "checked": // what a select or a checkbox sends
@@ -149,8 +149,8 @@ func (f *field) Cell() string {
 		return textIf(f.of.HasPage && f.code().cell != "", "if c.IsFacts {\n"+f.expand(f.code().cell)+"\n}")
 	}
 	if f.Page != nil {
-		link := f.of.inTeam("f.Team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "row.$Field")
-		return f.expand("if f.$Field == \"\" {\n@c.Link($head, table.Reference(row.$Field, row.$Name), " + link + ")\n}")
+		link := f.of.inTeam("team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "row.$Field")
+		return f.expand("if " + f.Column().Local() + " == \"\" {\n@c.Link($head, value.Reference(row.$Field, row.$Name), " + link + ")\n}")
 	}
 	return f.expand(cmp.Or(f.code().cell, textIf(f.of.parent != nil, "@c.Text($head, row.$Name)")))
 }

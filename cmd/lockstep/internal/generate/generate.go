@@ -7,7 +7,7 @@
 // templates in memory, and compares what they declare and use with what the application has. Only then does it write.
 // The first command with --team also copies the files of teams (teams.go). With --table, it also reads a database (existing.go).
 //
-// The generated code uses the starter's packages ui, table and value. docs/reference/generate.md describes the result.
+// The generated code uses package table, and the starter's packages ui and value. docs/reference/generate.md describes the result.
 package generate
 
 import (

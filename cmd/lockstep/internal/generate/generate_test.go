@@ -107,8 +107,9 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 	f := newFolder(t)
 	f.generate("categories name:string")
 	f.generate("flags raised:bool")
-	f.write("mine.go", "package main\ntype Invoice struct{}\nfunc (a *app) exportBills() {}\n"+
-		`var _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour")`)
+	f.write("mine.go", "package main\ntype Invoice struct{}\nfunc (a *app) billRoutes() {}\n"+
+		`var _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour")`+"\n"+
+		`var _, _, _ = table.NewList("hikes", r, q), table.NewOne("walk", r), table.ChoicesOf[string]("ride_user_choices", s)`)
 	f.write("mine.templ", "package main\n\ntempl carCells() {\n}\n")
 	f.write("boats_test.go", "package main")
 	f.write("migrations/005_mine.sql", "CREATE TABLE numbered (id integer PRIMARY KEY, name text);")
@@ -153,8 +154,11 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 		"users name:string":                     "already creates the table users",
 		"categories name:string":                "already creates the table categories",
 		"invoices name:string":                  "the identifier Invoice, which mine.go",
-		"bills name:string":                     "app.exportBills, which mine.go",
+		"bills name:string":                     "app.billRoutes, which mine.go",
 		"trips name:string":                     `live query "trip", which mine.go`,
+		"hikes name:string":                     `live query "hikes", which mine.go`,
+		"walks name:string":                     `live query "walk", which mine.go`,
+		"rides user:references":                 `live query "ride_user_choices", which mine.go`,
 		"tours name:string":                     `form "add_tour", which mine.go`,
 		"cars name:string":                      "carCells, which mine.templ",
 		"boats name:string":                     "the file boats_test.go exists",
@@ -226,24 +230,28 @@ func TestReferenceShowsTheTitleOfItsRow(t *testing.T) {
 	}
 }
 
-func TestApplicationOf05IsToldToUpdate(t *testing.T) {
-	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
-	f.refuses("products name:string", `Run "go tool lockstep update"`)
+func TestApplicationOfAnEarlierReleaseIsToldToUpdate(t *testing.T) {
+	for _, release := range []string{releasetest.Release05, releasetest.Release06} {
+		f := copyStarter(t, filepath.Join(releasetest.Tree(t, release), "cmd/lockstep/_starter/myapp"))
+		f.refuses("products name:string", `Run "go tool lockstep update"`)
+		f.refuses("--shared products name:string", `Run "go tool lockstep update"`)
+		f.refuses("--team products name:string", `Run "go tool lockstep update"`)
+	}
 }
 
 func TestEarlierStarterLearnsWhatIsMissing(t *testing.T) {
 	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
-	f.refuses("products name:string", "internal/table/page.go: ")
+	f.refuses("products name:string", "internal/ui/link.go: ")
 	f.refuses("--actor auction", "lockstep new example.com/myapp ../next")
 }
 
 func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
 	for _, c := range []struct{ file, declaration, name string }{
-		{"feature.go", "func ", "readers"},
+		{"feature.go", "func ", "inAnyScope"},
 		{"app_test.go", "func (s site) ", "download"},
 		{"internal/ui/field.templ", "templ ", "MoneyField"},
 		{"internal/ui/link.go", "func (l Link) ", "With"},
-		{"internal/table/page.go", "\t", "Rows"},
+		{"app.go", "\t", "tables"},
 		{"internal/value/money.go", "type ", "Money"},
 	} {
 		f := newFolder(t)
@@ -331,8 +339,9 @@ func TestReferenceFollowsHandWrittenMigrations(t *testing.T) {
 	f.refuses("visits store:references", "no migration creates")
 	f.generate("visits shop:references")
 	files := f.files()
-	if !strings.Contains(files["visits.go"], `{Table: "shops", Label: "title", Owner: ownerOf}`) || files["migrations/21000101000000_visits.sql"] == "" {
-		t.Errorf("the files are %v, and visits.go is:\n%s", slices.Sorted(maps.Keys(files)), files["visits.go"])
+	wantWords(t, files["visits.go"], `perOwner, table.Source{ Table: "shops", Label: "title", }`)
+	if files["migrations/21000101000000_visits.sql"] == "" {
+		t.Errorf("the files are %v", slices.Sorted(maps.Keys(files)))
 	}
 }
 

@@ -48,7 +48,7 @@ type code struct {
 	input string // without the attributes that depend on the field's position, and the closing parenthesis
 }
 
-// order is the key of an index that serves a sort. Package table of the starter must sort by the same SQL.
+// order is the key of an index that serves a sort. Package table must sort by the same SQL.
 type order struct {
 	key            string // "" if no index can serve it
 	isPostgresOnly bool   // SQLite has the collation only in this program, and other programs could not write such an index
@@ -132,7 +132,7 @@ var kinds = []kind{
 	},
 	{
 		name: "bool", otherwise: "boolean checkbox", goType: "bool", sqlType: "boolean", empty: nullPointer,
-		sqlRest: "CHECK ($column IN (false, true))", order: byValue, values: "table.YesNo", filter: `f.$Name == "yes"`,
+		sqlRest: "CHECK ($column IN (false, true))", order: byValue, values: "ui.YesOrNo", filter: `$filter == "yes"`,
 		required: code{cell: "@c.Cell($head) {\n\t\t@ui.YesNo(row.$Name)\n\t}", input: `@ui.CheckField($input, row.$Field`},
 		optional: code{cell: formattedCell, input: `@ui.YesNoField($input, row.$Field`},
 		sample:   sample{"$checked", "true", "true"},
@@ -160,7 +160,7 @@ var kinds = []kind{
 	},
 	{
 		name: "enum", otherwise: "select choice", parse: (*field).parseValues, goType: "string", sqlType: "text",
-		order: byPosition, values: "$one${Name}Values", filter: "f.$Name",
+		order: byPosition, values: "$one${Name}Values", filter: "$filter",
 		required: code{
 			check: `slices.Contains($values, in.$Field), "unknown", "Choose the $words."`,
 			cell:  "@c.Cell($head) {\n\t\t@ui.Badge($values, row.$Name)\n\t}",
@@ -175,7 +175,7 @@ var kinds = []kind{
 		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", values: "$one${Name}Choices", isWide: true,
 		required: code{
 			check: `in.$Field != "", "missing", "Choose the $words."`,
-			cell:  `@c.Text($head, table.Reference(row.$Field, row.$Name))`,
+			cell:  `@c.Text($head, value.Reference(row.$Field, row.$Name))`,
 			input: `@ui.ReferenceField($input, row.$Field, $choices$required`,
 		},
 	},
@@ -184,8 +184,8 @@ var kinds = []kind{
 		empty: nullText, sqlRest: "REFERENCES stored_files",
 		required: code{
 			check: `in.$Field.Key != "", "missing", "Choose a file."`,
-			cell:  `@c.File($label, row.$Field, $listedFile)`,
-			input: `@ui.FileField($input, row.$Field, $editedFile, ${one}Rows.FileLimit("$column")$required`,
+			cell:  `@c.File($label, row.$Field, $file)`,
+			input: `@ui.FileField($input, row.$Field, $file, ${one}Rows.FileLimit("$column")$required`,
 		},
 		fixture: sample{SQL: "NULL"},
 	},

@@ -76,8 +76,8 @@ func (r *resource) Root() *resource {
 	return r
 }
 
-// AllReferences returns the references of the resource and of its lines.
-func (r *resource) AllReferences() []*field {
+// allReferences returns the references of the resource and of its lines.
+func (r *resource) allReferences() []*field {
 	var all []*field
 	for _, table := range r.withLines() {
 		all = append(all, table.References()...)

@@ -88,14 +88,14 @@ func (r *resource) Under() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.Page != nil })
 }
 
-// TreeParent returns the reference of --under that leads to the resource's own table, or nil.
-func (r *resource) TreeParent() *field {
+// treeParent returns the column of the reference of --under that leads to the resource's own table, or "".
+func (r *resource) treeParent() name {
 	for _, f := range r.Under() {
 		if f.Target.Table == r.TableName() {
-			return f
+			return f.Column()
 		}
 	}
-	return nil
+	return ""
 }
 
 // RouteUnder returns the route of the list on the page to which the field refers.
@@ -105,7 +105,7 @@ func (f *field) RouteUnder() string {
 
 // AddressUnder returns the code for the address of that list, with the filter f.
 func (f *field) AddressUnder() string {
-	return f.of.inTeam("f.Team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "f."+f.Column().Exported(), strconv.Quote(f.of.Path()))
+	return f.of.inTeam("f.Scope", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "f."+f.Column().Exported(), strconv.Quote(f.of.Path()))
 }
 
 // IDParameter returns the name of a row's id in the routes. With a page, it must differ from the ids in the lists on that page.
@@ -127,12 +127,17 @@ func (r *resource) ListRoute(suffix string) string {
 	return "path" + textIf(suffix != "", "+"+strconv.Quote(suffix))
 }
 
+// ListHandler returns the function that renders the page of the list. A list that is served several times has it in the variable show.
+func (r *resource) ListHandler() string {
+	return "show" + textIf(len(r.Under()) == 0, r.Many.Exported())
+}
+
 // Address returns the code for the address of the list with the filter f, followed by a text and by the values of more code.
 func (r *resource) Address(suffix string, more ...string) string {
 	if len(r.Under()) > 0 {
 		return strings.Join(append([]string{"f.path()" + textIf(suffix != "", "+"+strconv.Quote(suffix))}, more...), "+")
 	}
-	return r.AddressIn("f.Team", suffix, more...)
+	return r.AddressIn("f.Scope", suffix, more...)
 }
 
 // AddressIn is Address for the list that is on no other page. team is the code of its team.
@@ -146,54 +151,4 @@ func (r *resource) inTeam(team string, parts ...string) string {
 		return team + ".path(" + strings.Join(parts, "+") + ")"
 	}
 	return strings.Join(parts, "+")
-}
-
-// KeyIn returns the code for the parameter of the query of one row. The scope is that of a variable, as in RowsOf.
-func (r *resource) KeyIn(variable, id string) string {
-	s := r.Scope()
-	switch {
-	case s == nil:
-		return id
-	case variable == "r":
-		return fmt.Sprintf("%sKey{%s: %s, ID: %s}", r.One.Exported(), s.Field, s.ofRequest, id)
-	}
-	return fmt.Sprintf("%sKey{%s: %s.%[2]s, ID: %[4]s}", r.One.Exported(), s.Field, variable, id)
-}
-
-// KeyType returns the type of KeyIn.
-func (r *resource) KeyType() string {
-	if r.Scope() == nil {
-		return "string"
-	}
-	return r.One.Exported() + "Key"
-}
-
-// TableNeedsFilter reports whether the components of the list get the filter in place of its link. An open page has no other way to its
-// team, and to the row under which the list stands.
-func (r *resource) TableNeedsFilter() bool { return r.IsTeam || len(r.Under()) > 0 }
-
-// CellsNeedFilter reports whether a cell depends on the filter, or has an address in the team.
-func (r *resource) CellsNeedFilter() bool {
-	return len(r.Under()) > 0 || r.IsTeam && (r.HasPage || len(r.Files()) > 0)
-}
-
-// FieldsNeedTeam reports whether an input has choices or an address in the team.
-func (r *resource) FieldsNeedTeam() bool {
-	return r.IsTeam && len(r.AllReferences())+len(r.Files()) > 0
-}
-
-// ViewParameter returns the parameter of the components on the page of a row.
-func (r *resource) ViewParameter() string {
-	if r.IsTeam {
-		return "view " + r.One.Exported() + "View"
-	}
-	return "here ui.Link"
-}
-
-// Here returns the code for the address of that page.
-func (r *resource) Here() string {
-	if r.IsTeam {
-		return "view.Here"
-	}
-	return "here"
 }

@@ -5,26 +5,6 @@ import (
 	"testing"
 )
 
-func TestEachLiveQueryHasALongInterval(t *testing.T) {
-	f := newFolder(t)
-	for _, line := range []string{
-		"--shared rooms name:string",
-		"--admin keys room:references",
-		"times day:date",
-		"bookings room:references time:references",
-		"--team clients name:string",
-		"--team deals client:references seller:references:users",
-	} {
-		f.generate(line)
-	}
-	files := f.files()
-	for name := range strings.FieldsSeq("rooms.go keys.go times.go bookings.go clients.go deals.go") {
-		if code := files[name]; strings.Count(code, "Every(15 * time.Minute)") != 2 || !strings.Contains(code, "\t\"time\"\n") {
-			t.Errorf("%s lacks an interval or its import:\n%s", name, code)
-		}
-	}
-}
-
 // A foreign key permits a reference to another owner's row, whose changes a query with a key would miss.
 func TestQueryWithAKeyReadsOnlyRowsOfItsOwner(t *testing.T) {
 	f := newFolder(t)
@@ -34,13 +14,23 @@ func TestQueryWithAKeyReadsOnlyRowsOfItsOwner(t *testing.T) {
 	f.generate("stays room:references")
 	f.generate("calls deal:references stay:references room:references parent:references:calls?")
 	f.has("calls.go",
-		"LEFT JOIN deals d ON d.id = c.deal_id AND d.owner || '' = c.owner\n",
-		"LEFT JOIN rooms r ON r.id = c.room_id\n",
+		"LEFT JOIN deals d ON d.id = c.deal_id AND d.owner || '' = c.owner`",
+		"LEFT JOIN rooms r ON r.id = c.room_id`",
 		"LEFT JOIN calls p ON p.id = c.parent_id AND p.owner || '' = c.owner`",
 		`db:"(SELECT name FROM clients WHERE id = d.client_id AND owner || '' = d.owner)"`,
 		`db:"(SELECT name FROM rooms WHERE id = s.room_id)"`,
-		`Label: "(SELECT name FROM clients WHERE id = deals.client_id AND owner || '' = deals.owner)"`,
-		`Key("clients", "owner")`)
+		`Label: "(SELECT name FROM clients WHERE id = deals.client_id AND owner || '' = deals.owner)"`)
+	wantWords(t, f.files()["calls.go"],
+		`deals.owner)", Reads: map[string]string{ "clients": "owner", }, })`,
+		`stays.room_id)", Reads: map[string]string{ "rooms": "", }, })`,
+		`{ Table: "rooms", Label: "name", IsShared: true, })`)
+}
+
+func TestFilterHidesNoMemberOfTheListState(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--team grants name:string scope:enum:a,b url:bool ref:bool scope_filter:bool")
+	wantWords(t, f.files()["grants.go"], "table.ListState[TeamID] ScopeFilterFilter string URLFilter string RefFilter string ScopeFilter string }",
+		`link.With("scope", f.ScopeFilterFilter)`, "`g.url = ?`, f.URLFilter ==")
 }
 
 func TestOutputNamesEachTableWithoutAKey(t *testing.T) {

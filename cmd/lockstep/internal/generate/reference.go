@@ -77,12 +77,12 @@ func (f *field) StaysInTeam() bool {
 	return f.of.IsTeam && (f.Target.Table == f.of.Root().Many || f.of.tables.isPerTeam(string(f.Target.Table)))
 }
 
-// JoinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
+// joinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
 // must not read another owner's row, which the foreign key permits. The foreign key of a reference within a team includes the team.
-func (f *field) JoinCondition() string {
+func (f *field) joinCondition() string {
 	t := f.Target
 	if t.existing != nil {
-		return t.Alias + "." + catalog.Quote(t.ExistingID()) + " = " + f.Qualified()
+		return t.Alias + "." + catalog.Quote(t.existing.referred.Name) + " = " + f.Qualified()
 	}
 	return t.Alias + ".id = " + f.Qualified() + textIf(t.IsOwned(), sameOwner(t.Alias+".", f.of.Alias()+"."))
 }
@@ -98,9 +98,8 @@ func (f *field) IsMember() bool { return f.of.IsTeam && f.Target.Table == "users
 
 // offer is a set of rows that a combobox offers.
 type offer struct {
-	Function string // of package table, which defines the choices
-	Comment  string // for the generated code
-	note     string // for the command's output
+	Comment string // for the generated code
+	note    string // for the command's output
 }
 
 // Offer returns the rows that the combobox of a reference offers.
@@ -111,13 +110,13 @@ func (f *field) Offer() offer {
 	}
 	switch {
 	case f.IsMember():
-		return offer{"MemberChoicesOf", "each team its members", "their team's members"}
+		return offer{"each team its members", "their team's members"}
 	case f.StaysInTeam():
-		return offer{"TeamChoicesOf", "each team its own " + rows, "their team's " + rows}
+		return offer{"each team its own " + rows, "their team's " + rows}
 	case f.Target.IsOwned():
-		return offer{"ChoicesOf", "each user their own " + rows, "their own " + rows}
+		return offer{"each user their own " + rows, "their own " + rows}
 	}
-	return offer{textIf(f.of.IsTeam, "Shared") + "ChoicesOf", "all " + rows + " to everyone who may use " + f.of.Root().Many.Words(), "all " + rows}
+	return offer{"all " + rows + " to everyone who may use " + f.of.Root().Many.Words(), "all " + rows}
 }
 
 // IsOwned reports whether the rows are private to users.
@@ -144,8 +143,8 @@ func (t target) Label(prefix string) string {
 	return "CAST(" + prefix + t.shown().name + " AS text)"
 }
 
-// Reads returns the tables of the subqueries in Label.
-func (t target) Reads() []string {
+// reads returns the tables of the subqueries in Label.
+func (t target) reads() []string {
 	if t.existing != nil {
 		return t.existing.reads()
 	}
@@ -154,14 +153,6 @@ func (t target) Reads() []string {
 		tables = append(tables, c.refersTo)
 	}
 	return tables
-}
-
-// Reads returns those of the target's Reads that belong to no team.
-func (f *field) Reads() []string { return slices.DeleteFunc(f.Target.Reads(), f.of.tables.isPerTeam) }
-
-// TeamReads returns those of the target's Reads that belong to teams.
-func (f *field) TeamReads() []string {
-	return slices.DeleteFunc(f.Target.Reads(), func(table string) bool { return !f.of.tables.isPerTeam(table) })
 }
 
 // LabelType returns the type of Label in Go.

@@ -51,12 +51,12 @@ func planResource(app *application, request request) (addition, error) {
 	// "make dev" applies a migration as soon as it exists, so it is the last file.
 	files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
-	for _, f := range r.AllReferences() {
+	for _, f := range r.allReferences() {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
 	}
 	if app.hasTeams() && !r.IsTeam {
-		namesUsers := slices.ContainsFunc(r.Followed(), func(t target) bool { return t.Table == "users" })
+		namesUsers := slices.ContainsFunc(r.tablesOf(r.allReferences()), func(t target) bool { return t.Table == "users" })
 		notes = append(notes, "Without --team, these rows belong to no team."+textIf(namesUsers, " Their form shows the members of ALL teams."))
 	}
 	notes = append(notes, r.notesOnTablesWithoutKey()...)
@@ -218,10 +218,8 @@ func (r *resource) freeAlias(letter string) string {
 // References returns the fields that hold the id of a row.
 func (r *resource) References() []*field { return r.fieldsWhere((*field).IsReference) }
 
-// RefersToOwned reports whether a field refers to a table whose rows are private to users.
-func (r *resource) RefersToOwned() bool {
-	return slices.ContainsFunc(r.References(), func(f *field) bool { return f.Target.IsOwned() })
-}
+// HasComboboxes reports whether the resource or its lines have a reference.
+func (r *resource) HasComboboxes() bool { return len(r.allReferences()) > 0 }
 
 // Enums returns the fields that have a list of values.
 func (r *resource) Enums() []*field {
@@ -240,6 +238,11 @@ func (r *resource) Validated() []*field {
 // follows one that is far too large.
 func (r *resource) Inputs() []*field {
 	return r.fieldsWhere(func(f *field) bool { return !f.IsFile() })
+}
+
+// Controls returns the code for the Inputs. A title that joins two columns has none.
+func (r *resource) Controls() []string {
+	return slices.DeleteFunc(each(r.Inputs(), (*field).Input), func(code string) bool { return code == "" })
 }
 
 // Title returns the field whose cell opens a row.
@@ -265,29 +268,14 @@ func (r *resource) Listed() []*field {
 // Sorted returns the fields by which the list can sort.
 func (r *resource) Sorted() []*field { return r.fieldsWhere((*field).IsSorted) }
 
-// reads is what one of the two live queries follows.
-type reads struct {
-	*resource
-	Tables []target
-}
-
-// ListReads has the tables of the lines too, so that a column can sum them.
-func (r *resource) ListReads() reads { return reads{r, r.tablesOf(r.References())} }
-
-// RowReads is for the query of one row.
-func (r *resource) RowReads() reads { return reads{r, r.Followed()} }
-
-// Followed returns the tables that the resource's queries read, each once.
-func (r *resource) Followed() []target { return r.tablesOf(r.AllReferences()) }
-
-// tablesOf returns the resource's own tables, and those that the labels of some references read.
+// tablesOf returns the resource's own tables, and those that the labels of some references read, each once.
 func (r *resource) tablesOf(references []*field) []target {
 	var followed []target
 	for _, own := range r.withLines() {
 		followed = append(followed, target{Table: own.TableName(), Scope: r.Scope()})
 	}
 	for _, f := range references {
-		for _, table := range append([]string{string(f.Target.Table)}, f.Target.Reads()...) {
+		for _, table := range append([]string{string(f.Target.Table)}, f.Target.reads()...) {
 			if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == name(table) }) {
 				followed = append(followed, target{Table: name(table), Scope: r.tables[table].scope()})
 			}
@@ -306,7 +294,7 @@ func (r *resource) notesOnTablesWithoutKey() []string {
 		group = "team"
 	}
 	var notes []string
-	for _, t := range r.Followed() {
+	for _, t := range r.tablesOf(r.allReferences()) {
 		if t.Scope != nil {
 			continue
 		}
@@ -317,7 +305,7 @@ func (r *resource) notesOnTablesWithoutKey() []string {
 			remedy = "store the user's name"
 		}
 		parts := "lists"
-		if !slices.ContainsFunc(r.ListReads().Tables, func(listed target) bool { return listed.Table == t.Table }) {
+		if !slices.ContainsFunc(r.tablesOf(r.References()), func(listed target) bool { return listed.Table == t.Table }) {
 			parts = "dialogs"
 		}
 		notes = append(notes,
@@ -328,18 +316,6 @@ func (r *resource) notesOnTablesWithoutKey() []string {
 		return nil
 	}
 	return append(notes, `  Lockstep's docs/reference/generate.md has the steps, under "Tables without a key".`)
-}
-
-// RowsOf returns the code for the rows in the scope of a variable, which is the request r, or else the parameters of a query.
-func (r *resource) RowsOf(variable string) string {
-	rows, s := r.One.Local()+"Rows", r.Scope()
-	switch {
-	case s == nil:
-		return rows
-	case variable == "r":
-		return rows + ".In(" + s.ofRequest + ")"
-	}
-	return rows + ".In(" + variable + "." + s.Field + ")"
 }
 
 func (r *resource) fieldsWhere(keep func(*field) bool) []*field {

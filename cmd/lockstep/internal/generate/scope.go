@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,15 +10,16 @@ import (
 
 // scope is what each row of a table belongs to. A table that all users share has a nil scope.
 type scope struct {
-	Column    string
-	Field     string // of the parameters of queries
-	ofRequest string // its code in a handler
-	table     string // to which the column refers
+	Column     string
+	Noun       string // for the names of tests
+	variable   string // its table.Scope in the starter
+	inTemplate string // the code for its id in the template of the fields
+	table      string // to which the column refers
 }
 
 var (
-	ownerScope = &scope{Column: "owner", Field: "Owner", ofRequest: "ownerOf(ctx)", table: "users"}
-	teamScope  = &scope{Column: "team_id", Field: "Team", ofRequest: "teamOf(r)", table: "teams"}
+	ownerScope = &scope{Column: "owner", Noun: "Owner", variable: "perOwner", inTemplate: "ownerOf(ctx)", table: "users"}
+	teamScope  = &scope{Column: "team_id", Noun: "Team", variable: "perTeam", inTemplate: "team", table: "teams"}
 )
 
 // teamRoutes begins the routes of a team's pages.
@@ -36,6 +38,17 @@ func (a access) Scope() *scope {
 	}
 	return nil
 }
+
+// ScopeVariable returns the starter's table.Scope for a feature's rows.
+func (a access) ScopeVariable() string {
+	if s := a.Scope(); s != nil {
+		return s.variable
+	}
+	return "sharedByAll"
+}
+
+// ScopeType returns the type of the ids in that scope.
+func (a access) ScopeType() string { return cmp.Or(textIf(a.IsTeam, "TeamID"), "string") }
 
 // Route returns the router's pattern for the path of a feature.
 func (a access) Route(path string) string { return textIf(a.IsTeam, teamRoutes) + path }

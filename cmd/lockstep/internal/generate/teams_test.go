@@ -169,8 +169,8 @@ func TestTeamsAskForAnUpdateOfWhatLacksAName(t *testing.T) {
 
 	f := newFolder(t)
 	f.generate(firstOfATeam)
-	f.write("team.go", strings.ReplaceAll(f.files()["team.go"], "teamOf", "other"))
-	f.refuses("--team offers name:string", "team.go: teamOf\nThey were deleted or renamed")
+	f.write("team.go", strings.ReplaceAll(f.files()["team.go"], "isMember", "other"))
+	f.refuses("--team offers name:string", "team.go: isMember\nThey were deleted or renamed")
 	earlier, err := starter.Starter{Files: map[string][]byte{"team.go": nil}}.Record()
 	must(t, err)
 	f.write(starter.TeamsRecordFile, string(earlier))

@@ -1,0 +1,188 @@
+package generate
+
+// This file has the parameters of those generated functions whose signature depends on a flag or a field, each with its arguments.
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// right is the function mayUsePLURAL, and the code that uses it.
+type right struct {
+	Comment    string // follows "decides"
+	Parameters string
+	Answer     string
+	OfRequest  string // its arguments in a handler
+	InScope    string // the function that Readers and NewImport get
+	Senders    string // the starter's function for the rule of a form
+	Menu       string
+}
+
+// Right returns who may use the resource.
+func (r *resource) Right() right {
+	may, rows := "mayUse"+r.Many.Exported(), r.Many.Words()
+	if r.IsTeam {
+		return right{
+			Comment:    "who sees and changes the " + rows + " of a team. With isTeamOwner, only its owners do.",
+			Parameters: "ctx context.Context, team TeamID",
+			Answer:     "isMember(ctx, team)",
+			OfRequest:  "r.Context(), teamOf(r)",
+			InScope:    may,
+			Senders:    "teamSenders",
+			Menu:       fmt.Sprintf(`teamMenu(%q, %q, "table", %s)`, r.Many.Label(), r.Path(), may),
+		}
+	}
+	ofUser := right{
+		Comment:    "who sees and changes all " + rows + "." + textIf(r.IsShared, " Anyone can register."),
+		Parameters: "ctx context.Context",
+		Answer:     "actors.AllowIf(isSignedIn(ctx))",
+		OfRequest:  "r.Context()",
+		InScope:    "inAnyScope(" + may + ")",
+		Senders:    "senders",
+		Menu:       fmt.Sprintf(`menuItem{label: %q, path: %q, icon: "table", may: %s}`, r.Many.Label(), r.Path(), may),
+	}
+	switch {
+	case r.IsAdmin:
+		ofUser.Answer = "actors.AllowIf(userOf(ctx).Admin)"
+	case r.IsOwned():
+		ofUser.Comment = "who can have " + rows + ". asOwner and " + r.One.Local() + "Rows.For keep each user to their own."
+		ofUser.InScope = "asOwner(" + may + ")"
+	}
+	return ofUser
+}
+
+// listCall is for the templates of the list with its dialogs.
+type listCall struct {
+	Parameters string
+	Arguments  string // in another such template
+	OfRequest  string // the arguments in a handler
+}
+
+// ListCall has no editID if each row has a page, because the dialog of a row is then on that page.
+func (r *resource) ListCall() listCall {
+	return listCall{
+		Parameters: "f " + r.One.Exported() + "Filter, isNew bool" + textIf(!r.HasPage, ", editID string"),
+		Arguments:  "f, isNew" + textIf(!r.HasPage, ", editID"),
+		OfRequest:  r.One.Local() + `FilterOf(r), query.Has("new")` + textIf(!r.HasPage, `, query.Get("edit")`),
+	}
+}
+
+// place is what a live component gets of the page on which it stands. An open page has no request, so it has no other way to its team,
+// and to the row under which a list stands.
+type place struct {
+	Parameter string
+	Argument  string
+	Link      string // the code for the page's address in the component
+	team      string // the same for its team
+}
+
+// InList returns the place of the components of the list.
+func (r *resource) InList() place {
+	if r.TableNeedsFilter() {
+		return place{"f " + r.One.Exported() + "Filter", "f", "list", "f.Scope"}
+	}
+	return place{Parameter: "list ui.Link", Argument: "list", Link: "list"}
+}
+
+// TableNeedsFilter reports whether the components of the list get the filter in place of its link.
+func (r *resource) TableNeedsFilter() bool { return r.IsTeam || len(r.Under()) > 0 }
+
+// OnPage returns the place of the components on the page of a row.
+func (r *resource) OnPage() place {
+	if r.IsTeam {
+		return place{"view " + r.One.Exported() + "View", "view", "view.Here", "view.Team"}
+	}
+	return place{Parameter: "here ui.Link", Argument: "page.here", Link: "here"}
+}
+
+// editor is the dialog of a stored row.
+type editor struct {
+	place
+	Save, Delete string // the addresses of its forms
+	Fields       string // the arguments of the template of the fields
+}
+
+// Editor returns the dialog over the page of its row, or else over the list.
+func (r *resource) Editor() editor {
+	e := editor{
+		place:  r.InList(),
+		Save:   "string(list.At(" + r.Address("/", "row.ID") + "))",
+		Delete: "string(list.At(" + r.Address("/delete") + "))",
+	}
+	if r.HasPage {
+		e = editor{place: r.OnPage(), Save: `string(self.With("back", string(` + r.OnPage().Link + ")))", Delete: `string(self+"/delete")`}
+	}
+	e.Fields = r.ForFields(e.team) + "row"
+	return e
+}
+
+// ForFields returns the code for a team with a comma if an input has choices or an address in the team, and otherwise "".
+func (r *resource) ForFields(team string) string {
+	return textIf(r.IsTeam && len(r.allReferences())+len(r.Files()) > 0, team+", ")
+}
+
+// NewRow returns the row with which the dialog for a new one starts.
+func (r *resource) NewRow() string {
+	parents := each(r.Under(), func(f *field) string { return f.expand("$Field: f.$Field") })
+	defaults := each(r.Fields, func(f *field) string { return textIf(f.initial() != "", f.Name.Exported()+": "+f.initial()) })
+	return literal(r.One.Exported(), slices.Concat(parents, defaults)...)
+}
+
+// cellsCall is what the template of the cells gets before its row. Each item ends with a comma.
+type cellsCall struct {
+	Parameters string
+	InList     string // the arguments
+	InFacts    string
+}
+
+// CellsCall has the team if a cell has an address in it, and the id of each row on whose page the list can stand.
+func (r *resource) CellsCall() cellsCall {
+	var c cellsCall
+	if r.IsTeam && (r.HasPage || len(r.Under())+len(r.Files()) > 0) {
+		c = cellsCall{"team TeamID, ", r.InList().team + ", ", r.OnPage().team + ", "}
+	}
+	for _, f := range r.Under() {
+		c.Parameters += f.Column().Local() + " string, "
+		c.InList += "f." + f.Column().Exported() + ", "
+		c.InFacts += `"", `
+	}
+	return c
+}
+
+// TitleLink returns the code for the address to which the title of the variable row leads.
+func (r *resource) TitleLink() string {
+	if r.HasPage {
+		return "ui.Link(" + r.AddressIn("team", "/", "row.ID") + ")"
+	}
+	return `c.List.With("edit", row.ID)`
+}
+
+// choices returns the code for what the combobox of a reference offers.
+func (f *field) choices() string {
+	scope := strconv.Quote("")
+	if s := f.of.Scope(); s != nil {
+		scope = s.inTemplate
+	}
+	choices := f.Variable() + ".In(" + scope + ")"
+	if f.IsMember() { // the row can have a member who has left
+		return fmt.Sprintf("ui.WithStored(%s, row.%s, %s)", choices, f.Column().Exported(), f.Text())
+	}
+	return choices
+}
+
+// listStateMembers are the names of table.ListState that a filter can have too. The others are among listParameters.
+var listStateMembers = strings.Fields("Scope URL Ref")
+
+// InFilter returns the name of the field in the struct of the list's filter. It hides no member of the embedded table.ListState.
+func (f *field) InFilter() string {
+	member := f.Name.Exported()
+	if !slices.Contains(listStateMembers, member) {
+		return member
+	}
+	for slices.Contains(f.of.members(), member) {
+		member += "Filter"
+	}
+	return member
+}

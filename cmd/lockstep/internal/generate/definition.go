@@ -1,0 +1,119 @@
+package generate
+
+// This file writes the values that describe a resource to package table. Each item has a line of its own, so that a diff or a merge of
+// an added field touches no other.
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// literal returns a composite literal. It leaves out the items that are "".
+func literal(goType string, items ...string) string {
+	var body strings.Builder
+	for _, item := range items {
+		body.WriteString(textIf(item != "", item+",\n"))
+	}
+	return goType + "{" + textIf(body.Len() > 0, "\n") + body.String() + "}"
+}
+
+// listField returns a field of a struct whose value is a literal, or "" if it has no items.
+func listField(field, goType string, items []string) string {
+	return textIf(len(items) > 0, field+": "+literal(goType, items...))
+}
+
+// mapField is listField for a map of texts.
+func mapField[V ~string](field string, values map[string]V) string {
+	return listField(field, "map[string]string", each(slices.Sorted(maps.Keys(values)), func(key string) string {
+		return fmt.Sprintf("%q: %q", key, values[key])
+	}))
+}
+
+func each[T any](all []T, code func(T) string) []string {
+	var pieces []string
+	for _, one := range all {
+		pieces = append(pieces, code(one))
+	}
+	return pieces
+}
+
+// ownersComment explains sameOwner in the generated code. Without the tab, gofmt would turn its two apostrophes into a quotation mark.
+const ownersComment = "\t// A join compares the owners, because the live queries follow only one owner's rows. " +
+	"|| '' avoids a slower index on PostgreSQL.\n"
+
+// Def returns the resource's table.Def.
+func (r *resource) Def() string {
+	joins := each(r.References(), func(f *field) string {
+		return "`LEFT JOIN " + f.Target.from() + " " + f.Target.Alias + " ON " + f.joinCondition() + "`"
+	})
+	refersToOwned := slices.ContainsFunc(r.References(), func(f *field) bool { return f.Target.IsOwned() })
+	withVariable := func(f *field) string { return fmt.Sprintf("%q: %s", f.Column(), f.Variable()) }
+	return literal("table.Def",
+		fmt.Sprintf("Name: %q", r.TableName()),
+		fmt.Sprintf("Alias: %q", r.Alias()),
+		r.existingField(),
+		textIf(refersToOwned, ownersComment)+listField("Joins", "[]string", joins),
+		listField("References", "table.References", each(r.References(), withVariable)),
+		textIf(r.treeParent() != "", fmt.Sprintf("Parent: %q", r.treeParent())),
+		listField("Enums", "table.Enums", each(r.Enums(), withVariable)),
+		listField("Lines", "table.Lines", each(r.Lines, func(l *resource) string { return fmt.Sprintf("%q: %sRows", l.Slice, l.One.Local()) })),
+	)
+}
+
+// existingField returns the field Existing of the Def, or "".
+func (r *resource) existingField() string {
+	e := r.Existing
+	if e == nil {
+		return ""
+	}
+	return "Existing: " + literal("&table.Existing",
+		"Key: "+keyTypeOf(e.key),
+		textIf(e.makesKeys, "MakesKeys: true"),
+		mapField("Fill", e.filled),
+		mapField("Constraints", r.constraints()),
+	)
+}
+
+// Source returns the table.Source of a reference. The live queries of the resource follow its tables too.
+func (f *field) Source() string {
+	t, own := f.Target, f.of.Scope()
+	label := strconv.Quote(t.Label(""))
+	if strings.Contains(label, `\"`) {
+		label = "`" + t.Label("") + "`"
+	}
+	reads := map[string]string{}
+	for _, table := range t.reads() {
+		reads[table] = ""
+		if own != nil && f.of.tables[table].scope() == own {
+			reads[table] = own.Column
+		}
+	}
+	items := []string{fmt.Sprintf("Table: %q", t.Table), "Label: " + label}
+	switch {
+	case t.existing != nil:
+		items = append(items, fmt.Sprintf("KeyColumn: %q", t.existing.referred.Name), "Key: "+keyTypeOf(t.existing.referred))
+	case f.IsMember():
+		items = append(items, `Detail: "email"`, `Where: "id IN (SELECT user_id FROM memberships WHERE team_id = ?)"`)
+		reads["memberships"] = own.Column
+	case t.Scope != own:
+		items = append(items, "IsShared: true")
+	}
+	return literal("table.Source", append(items, mapField("Reads", reads))...)
+}
+
+// Queries returns the variables of the resource's live queries.
+func (r *resource) Queries() []string {
+	return append([]string{r.Many.Exported(), "One" + r.One.Exported()}, each(r.allReferences(), (*field).Variable)...)
+}
+
+// Forms returns the variables of the resource's forms.
+func (r *resource) Forms() []string {
+	forms := []string{"Edit" + r.One.Exported(), "Delete" + r.Many.Exported()}
+	if r.CanAdd() {
+		return slices.Insert(forms, 0, "Add"+r.One.Exported())
+	}
+	return forms
+}
