@@ -30,6 +30,7 @@
 //
 //   - actors: actor types with their messages, queries, observables, reminders, effects and workflows; jobs; rules
 //   - livequery: queries on the application's own tables that pages follow
+//   - table: the rows of a table as structs, with live lists, a search, files, an export and an import
 //   - views: templ components that stay current, forms and presence
 //   - web: handlers for pages and forms, and the connections of open pages
 //   - web/files: uploaded files in a folder, or with web/files/s3 in a bucket

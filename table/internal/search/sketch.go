@@ -9,6 +9,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
+// PostgreSQL needs far longer to simplify a text than to match a pattern. So a search first rejects most rows with the patterns of this file.
+// BenchmarkSketches measures what that saves.
+
 // outlineOf returns a pattern for LIKE, such as %t%e%a% for "tea". It matches at least each ASCII text in lower case whose simple form
 // contains the word.
 func outlineOf(word string) string {
