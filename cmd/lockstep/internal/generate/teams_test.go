@@ -82,7 +82,7 @@ func TestCollisionWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 		{"mine.go", `package main; var Ask = actors.Job[int]("send_invitation")`, `the job "send_invitation", in mine.go`},
 		{"migrations/003_mine.sql", "CREATE TABLE invitations (id text);", "the table invitations"},
 		{"migrations/003_mine.sql", "CREATE VIEW teams AS SELECT 1;", "DROP VIEW IF EXISTS teams;"},
-		{"mine.go", `package main; var Ask = actors.Job[int]("purge_team")`, "stored under its name"},
+		{"mine.go", `package main; var Ask = actors.Job[int]("log_team_change")`, "stored under its name"},
 		{"chat.go.new", "left by an editor", "chat.go.new"},
 	} {
 		f := newFolder(t)
