@@ -27,7 +27,8 @@ import (
 type Config struct {
 	// DB is the database of the runtime, with the tables of [CreateTables].
 	DB *sql.DB
-	// Files is the store of web.Config. It may be nil if no table has a file or an import.
+	// Files is the store of web.Config. It may be nil if no table has a file or an import, and in a command that neither serves pages
+	// nor runs jobs.
 	Files files.Store
 	// Locale is for the messages of [Engine.Purge]. It may be nil.
 	Locale *Locale
@@ -83,8 +84,8 @@ func (cfg Config) check() error {
 		return errors.New("Config.DB is nil")
 	case slices.Contains(cfg.Imports, nil):
 		return errors.New("Config.Imports has a nil import")
-	case len(cfg.Imports) > 0 && (cfg.Files == nil || cfg.UserID == nil || cfg.AsUser == nil || cfg.Frame == nil):
-		return errors.New("Config.Imports needs Files, UserID, AsUser and Frame, and one of them is nil")
+	case len(cfg.Imports) > 0 && (cfg.UserID == nil || cfg.AsUser == nil || cfg.Frame == nil):
+		return errors.New("Config.Imports needs UserID, AsUser and Frame, and one of them is nil")
 	}
 	for _, imp := range cfg.Imports {
 		if name := imp.list().Name; cfg.importNamed(name) != imp.list() {

@@ -70,11 +70,15 @@ type Router interface {
 }
 
 // MountImport serves the pages of an import at the path of a list with /import at its end, and below that. The path can have parameters.
-// Call it for each route that shows the list, behind the same middleware. It panics if Config.Imports lacks the import.
+// Call it for each route that shows the list, behind the same middleware. It panics if Config.Imports lacks the import,
+// or if Config.Files is nil.
 func (e *Engine) MountImport(router Router, live *web.Live, path string, imp Import) {
 	list := imp.list()
 	if e.cfg.importNamed(list.Name) != list {
 		panic(fmt.Sprintf("table: the import %s is mounted, but is not in Config.Imports", list.Name))
+	}
+	if e.cfg.Files == nil {
+		panic(fmt.Sprintf("table: the import %s is mounted, but Config.Files is nil", list.Name))
 	}
 	pages := &importpage.Pages{List: list, Live: live, DB: e.cfg.DB, Files: e.cfg.Files, Engine: e.imports, UserID: e.cfg.UserID, Frame: e.cfg.Frame}
 	for pattern, handler := range pages.Routes(path) {
