@@ -32,12 +32,12 @@ func TestTablesCleanTextsAsPackageValueDoes(t *testing.T) {
 	}
 }
 
-// grams is a type of the developer's own.
+// grams is a type of the developer's own, whose methods are those of a pointer.
 type grams int64
 
-func (g grams) Display() string                { return value.Format(int64(g)) + " g" }
-func (g grams) Cell() (string, table.CellKind) { return value.Plain(int64(g)), table.NumberCell }
-func (grams) Stored(string) string             { return "" }
+func (g *grams) Display() string                { return value.Format(int64(*g)) + " g" }
+func (g *grams) Cell() (string, table.CellKind) { return value.Plain(int64(*g)), table.NumberCell }
+func (*grams) Stored(string) string             { return "" }
 
 func TestFormatShowsAnyValueOfATable(t *testing.T) {
 	want(t, "value", value.Format(grams(12345)), "12,345 g")

@@ -37,8 +37,10 @@ func Format(v any) string {
 			return withDecimalMark(digits)
 		}
 		return ui.LocalNumber(digits)
-	case table.Value:
-		return v.Display()
+	default:
+		if value, ok := pointerTo(v).(table.Value); ok {
+			return value.Display()
+		}
 	}
 	return Plain(v)
 }
@@ -91,6 +93,16 @@ func dereference(v any) any {
 		return nil
 	}
 	return target.Interface()
+}
+
+// pointerTo returns a pointer to a copy of a value, or nil for nil. That pointer has the methods of both kinds of receivers.
+func pointerTo(v any) any {
+	if v == nil {
+		return nil
+	}
+	pointer := reflect.New(reflect.TypeOf(v))
+	pointer.Elem().Set(reflect.ValueOf(v))
+	return pointer.Interface()
 }
 
 func withDecimalMark(number string) string {
