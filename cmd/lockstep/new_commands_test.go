@@ -108,6 +108,7 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 		s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
 		s.followUpgrading("0.4")
 		must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
+		s.run("rm table_setup_test.go") // that starter has no lists
 		expiry := strings.ReplaceAll(readFile(t, starterFolder, "expiry_test.go"), "livePath()", `"/notes"`)
 		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(expiry), 0o666))
 		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|SMTP|DeployedSite|DaysPass'")

@@ -1,5 +1,7 @@
 package main
 
+// This file tests what joins the starter to package table.
+
 import (
 	"math/rand/v2"
 	"testing"
@@ -43,4 +45,19 @@ func TestFormatShowsAnyValueOfATable(t *testing.T) {
 	want(t, "value", value.Format(grams(12345)), "12,345 g")
 	want(t, "optional value", value.Format(new(grams(5))), "5 g")
 	want(t, "missing value", value.Format((*grams)(nil)), "")
+}
+
+func TestOnlyAReferenceInAMigrationCountsAsAColumnForFiles(t *testing.T) {
+	for script, has := range map[string]bool{
+		"":                                  false,
+		"scan text REFERENCES stored_files": true,
+		"scan text references\n\t\"stored_files\" (description)":                     true,
+		"scan text DEFAULT '--' REFERENCES public.stored_files":                      true,
+		"-- postgres: ALTER TABLE a ADD FOREIGN KEY (scan) REFERENCES stored_files;": true,
+		"scan text -- it's no REFERENCES stored_files":                               false,
+		"/* scan text\nREFERENCES stored_files */":                                   false,
+		"scan text REFERENCES stored_files_of_mine":                                  false,
+	} {
+		want(t, script, hasFileColumns(withMigrations(t, script)), has)
+	}
 }
