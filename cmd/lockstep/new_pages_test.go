@@ -74,7 +74,8 @@ func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
 	s := newApplication.copy(t)
 	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")
 	s.run("go tool lockstep generate rooms name:string && go test -skip DaysPass .")
-	s.run("go tool lockstep generate --team members name:string && go test -skip DaysPass .")
+	// The three filters are named like members of table.ListState.
+	s.run("go tool lockstep generate --team members name:string scope:enum:a,b url:bool ref:bool && go test -skip DaysPass .")
 }
 
 // nodePackage returns the folder of an npm package. If it is missing, the test is skipped, or fails if LOCKSTEP_TEST_REQUIRE_NODE=1.
