@@ -1,7 +1,6 @@
 package table
 
 import (
-	"maps"
 	"net/http"
 	"reflect"
 	"strings"
@@ -51,8 +50,9 @@ type Def struct {
 	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
 	Lines       Lines      // are read and stored with their row
 
-	// Reads has the tables that joins, expressions and filters read, apart from those of References and Lines. The value is the table's
-	// column with the scope's id, or "" if rows of other scopes are read too. If a table is missing, the live queries fail in tests.
+	// Reads has the further tables that joins, expressions and filters read. The live queries know those of Lines, and those of
+	// References that a join or an expression names. The value is the table's column with the scope's id, or "" if rows of other scopes
+	// are read too. If a table is missing, the live queries fail in tests.
 	Reads map[string]string
 
 	// Parent is the name in JSON of the reference that makes the table a tree. Update and Set refuse to put a row below itself.
@@ -154,24 +154,3 @@ func (d Def) forRows(row reflect.Type) rows.Def {
 	return def
 }
 
-// listReads returns the tables that a list reads. It has those of the lines, because an expression may add them up.
-func (d Def) listReads(scopeColumn string) reads {
-	all := reads{d.Name: scopeColumn}
-	all.add(d.Reads)
-	for choices := range maps.Values(d.References) {
-		all.add(choices.untyped().reads)
-	}
-	for lines := range maps.Values(d.Lines) {
-		all.add(reads{lines.def.Name: scopeColumn})
-	}
-	return all
-}
-
-// rowReads returns the tables that one row reads with its lines.
-func (d Def) rowReads(scopeColumn string) reads {
-	all := d.listReads(scopeColumn)
-	for lines := range maps.Values(d.Lines) {
-		all.add(lines.def.listReads(scopeColumn))
-	}
-	return all
-}

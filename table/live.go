@@ -22,19 +22,6 @@ type scoped interface {
 	scopeID() string
 }
 
-// reads has the tables of a live query, each with its column for the scope's id, or "".
-type reads map[string]string
-
-// add keeps a column only if all readers of a table agree on it. A wrong one would hide changes, and a missing one only costs reads.
-func (r reads) add(more map[string]string) {
-	for table, column := range more {
-		if known, ok := r[table]; ok && known != column {
-			column = ""
-		}
-		r[table] = column
-	}
-}
-
 // define returns a live query whose result is a T. Unlike livequery.New, it adds no methods that an application would compile for each table.
 //
 //go:noinline

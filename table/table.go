@@ -53,7 +53,7 @@ func newTable(row reflect.Type, scope untypedScope, def Def) *untypedTable {
 	if err != nil {
 		panic(fmt.Sprintf("table %s: %v", def.Name, err))
 	}
-	return &untypedTable{t, scope, def.listReads(scope.column), def.rowReads(scope.column)}
+	return &untypedTable{t, scope, def.listReads(row, scope.column), def.rowReads(row, scope.column)}
 }
 
 //go:noinline

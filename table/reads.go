@@ -1,0 +1,55 @@
+package table
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// reads has the tables of a live query, each with its column for the scope's id, or "".
+type reads map[string]string
+
+// add keeps a column only if all readers of a table agree on it. A wrong one would hide changes, and a missing one only costs reads.
+func (r reads) add(more map[string]string) {
+	for table, column := range more {
+		if known, ok := r[table]; ok && known != column {
+			column = ""
+		}
+		r[table] = column
+	}
+}
+
+// listReads returns the tables that a list of a struct reads. It has those of the lines, because an expression may add them up. It leaves
+// out a reference whose label is stored in the row, so that a change of a large shared table reads no list again.
+func (d Def) listReads(row reflect.Type, scopeColumn string) reads {
+	all := reads{d.Name: scopeColumn}
+	all.add(d.Reads)
+	for choices := range maps.Values(d.References) {
+		if c := choices.untyped(); d.mentions(row, c.source.Table) {
+			all.add(c.reads)
+		}
+	}
+	for lines := range maps.Values(d.Lines) {
+		all.add(reads{lines.def.Name: scopeColumn})
+	}
+	return all
+}
+
+// rowReads returns the tables that one row reads with its lines.
+func (d Def) rowReads(row reflect.Type, scopeColumn string) reads {
+	all := d.listReads(row, scopeColumn)
+	for lines := range maps.Values(d.Lines) {
+		all.add(lines.def.listReads(lines.row, scopeColumn))
+	}
+	return all
+}
+
+// mentions reports whether the joins or the tags of a struct have the name of a table. If it errs, it is true, which only costs reads.
+func (d Def) mentions(row reflect.Type, table string) bool {
+	parts := slices.Clone(d.Joins)
+	for _, field := range reflect.VisibleFields(row) {
+		parts = append(parts, field.Tag.Get("db"), field.Tag.Get("order"))
+	}
+	return strings.Contains(strings.ToLower(strings.Join(parts, " ")), strings.ToLower(table))
+}
