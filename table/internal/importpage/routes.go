@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -115,10 +116,7 @@ func (p *Pages) begin(r *http.Request) (csvimport.Import, error) {
 	}
 	imp := csvimport.Import{Ref: ref, List: strings.TrimSuffix(r.URL.EscapedPath(), "/import")}
 	for _, parent := range p.Parents {
-		id := r.PathValue(parent.Parameter)
-		if unescaped, err := url.PathUnescape(id); err == nil && r.URL.RawPath != "" { // chi has matched the escaped path
-			id = unescaped
-		}
+		id := pathValue(r, parent.Parameter)
 		if id == "" {
 			continue
 		}
@@ -129,6 +127,15 @@ func (p *Pages) begin(r *http.Request) (csvimport.Import, error) {
 		imp.Presets = append(imp.Presets, csvimport.Preset{Field: parent.Field, ID: choice.ID, Label: choice.Label})
 	}
 	return imp, nil
+}
+
+// pathValue returns a parameter without its escapes. http.ServeMux has removed them, but chi returns a segment of a RawPath as it is.
+func pathValue(r *http.Request, name string) string {
+	value := r.PathValue(name)
+	if unescaped, err := url.PathUnescape(value); err == nil && slices.Contains(strings.Split(r.URL.RawPath, "/"), value) {
+		return unescaped
+	}
+	return value
 }
 
 func (p *Pages) findChoice(ctx context.Context, into *rows.Importer, field, id string) (rows.Choice, error) {
