@@ -39,8 +39,9 @@ func (l *Locale) mustFill() *locale.Locale {
 // Value is the type of a field that people write in another way than the database stores it, such as an amount or a date. With these
 // methods, it works in titles, comboboxes, the search, the export and the import.
 //
-// A form and an import read it with its method UnmarshalForm or UnmarshalText, which must accept the text of Cell. A number can then
-// have the decimal mark of the language. The database gets it as database/sql decides, and a list sorts it as the database does.
+// A form and an import read it with its method UnmarshalText, or with UnmarshalForm if it has that too. The method must accept the text
+// of Cell, in which a number can have the decimal mark of the language. The database gets it as database/sql decides, and a list sorts it
+// as the database does.
 type Value interface {
 	// Display returns the value as pages show it, such as $1,234.50.
 	Display() string

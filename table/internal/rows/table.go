@@ -7,6 +7,8 @@ package rows
 
 import (
 	"cmp"
+	"encoding"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -128,10 +130,23 @@ func (t *Table) checkInput(c column, lookups string) error {
 		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
 	case !hasChoices && c.isText && !c.isLoose && c.isComparedWithID(lookups):
 		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.name)
+	case hasIgnoredUnmarshalForm(c.valueType()):
+		return fmt.Errorf("is a %s, whose UnmarshalForm a form calls only if the type also has UnmarshalText or UnmarshalJSON", c.valueType())
 	case c.valueType() == reflect.TypeFor[float64]() && t.locale.DecimalMark != "." && c.field.Tag.Get("number") == "":
 		return fmt.Errorf(`needs the tag number:"local", so that it reads 1.200 as users of %s mean it`, t.locale.Language)
 	}
 	return nil
+}
+
+// hasIgnoredUnmarshalForm reports whether a form would read a type as a plain number or text, such as 12 as 12 cents.
+func hasIgnoredUnmarshalForm(t reflect.Type) bool {
+	switch reflect.New(t).Interface().(type) {
+	case encoding.TextUnmarshaler, json.Unmarshaler:
+		return false
+	case interface{ UnmarshalForm(_, _ string) error }:
+		return true
+	}
+	return false
 }
 
 func (t *Table) checkDef() error {
