@@ -1,0 +1,84 @@
+package table_test
+
+import (
+	"testing"
+)
+
+// storedLines returns the lines of a bill like "a:tea:1", with "new" for a random id.
+func (s shop) storedLines(bill string) string {
+	const line = `CASE WHEN length(id) > 1 THEN 'new' ELSE id END || ':' || category_id || ':' || quantity`
+	return s.text(`SELECT string_agg(`+line+`, ' ' ORDER BY position) FROM bill_lines WHERE bill_id = $1`, bill)
+}
+
+func TestLinesAreChangedAddedAndRemovedInOneSave(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addBills()
+		s.exec(`ALTER TABLE bill_lines ADD COLUMN remark text; UPDATE bill_lines SET remark = id`)
+		want(t, "first line", readRow(s.database, s.bills, "m1").Lines[0], billLine{"a", "tea", "Tea", 1})
+		saveWith := func(quantity int64) error {
+			return editRow(s.database, s.bills, "m1", func(row *bill) {
+				row.Lines[1].Quantity = 5
+				row.Lines = []billLine{row.Lines[1], {CategoryID: "tea", Quantity: quantity}}
+			})
+		}
+		wantRefusal(t, "a wrong line", saveWith(0), "lines.1.quantity: Enter at least 1.")
+		want(t, "after the refusal", s.storedLines("m1"), "a:tea:1 b:jam:2")
+		must(t, saveWith(7))
+		want(t, "stored", s.storedLines("m1"), "b:jam:5 new:tea:7")
+		want(t, "a column that the struct lacks", s.count(`bill_lines WHERE id = 'b' AND remark = 'b'`), 1)
+		want(t, "total", readRow(s.database, s.bills, "m1").Total, 12)
+	})
+}
+
+func TestLineCannotTakeTheIDOrTheReferenceOfAnother(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addBills()
+		own, secret := billLine{ID: "c", CategoryID: "jam", Quantity: 9}, billLine{CategoryID: "secret", Quantity: 1}
+		wantRefusal(t, "Insert", insertRow(s.database, s.bills, bill{Lines: []billLine{own, secret}}), "lines.1.category_id: "+noChoice)
+		want(t, "bills", s.count(`bills`), 2)
+		must(t, insertRow(s.database, s.bills, bill{Subject: "New", Lines: []billLine{own, own}}))
+		want(t, "the new bill", s.storedLines(s.text(`SELECT id FROM bills WHERE subject = 'New'`)), "new:jam:9 new:jam:9")
+
+		err := updateRow(s.database, s.bills, "m1", func(row *bill) { row.Lines[1].CategoryID = "secret" })
+		wantRefusal(t, "Update", err, "lines.1.category_id: "+noChoice)
+		must(t, updateRow(s.database, s.bills, "m1", func(row *bill) { row.Lines = []billLine{row.Lines[0], own, row.Lines[0]} }))
+		want(t, "the changed bill", s.storedLines("m1"), "a:tea:1 new:jam:9 new:tea:1")
+		want(t, "the other bill", s.storedLines("m2"), "c:tea:3")
+	})
+}
+
+func TestEditOfAnotherFieldKeepsTheLinesOfAColleagueWithTheirProblems(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addBills()
+		save := openEditor(s.database, s.bills, "m1")
+		s.exec(`UPDATE bill_lines SET quantity = 0 WHERE id = 'a'`)
+		must(t, save(func(row *bill) { row.Subject = "Saved" }))
+		want(t, "stored", readRow(s.database, s.bills, "m1").Subject+" "+s.storedLines("m1"), "Saved a:tea:0 b:jam:2")
+
+		err := editRow(s.database, s.bills, "m1", func(row *bill) { row.Lines[0].Quantity = -1 })
+		wantRefusal(t, "a new wrong value", err, "lines.0.quantity: Enter at least 1.")
+	})
+}
+
+func TestLinesGoWithTheirParentAndKeepTheirReference(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addBills()
+		wantRefusal(t, "category", deleteRows(s.database, s.categories, "jam"), "Nothing was deleted, because “Jam” is still used in Bill lines.")
+		must(t, deleteRows(s.database, s.bills, "m1"))
+		want(t, "lines", s.count(`bill_lines`), 1)
+	})
+}
+
+func TestLinesAreAllRemovedOnlyOnPurpose(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addBills()
+		listed := pageOf(s.database, s.bills, "acme", "").Rows[1]
+		must(t, updateRow(s.database, s.bills, "m1", func(row *bill) { *row = listed }))
+		want(t, "after an update with a listed row", s.storedLines("m1"), "a:tea:1 b:jam:2")
+
+		must(t, editRow(s.database, s.bills, "m1", func(row *bill) { row.Lines = nil }))
+		want(t, "after an edit", s.storedLines("m1"), "")
+		must(t, updateRow(s.database, s.bills, "m2", func(row *bill) { row.Lines = []billLine{} }))
+		want(t, "after an update with an empty slice", s.storedLines("m2"), "")
+	})
+}
