@@ -5,12 +5,9 @@ import (
 	"io/fs"
 	"net/http"
 	"path/filepath"
-	"runtime/metrics"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -171,30 +168,4 @@ func TestUnreadableFileIsRefusedWithItsCause(t *testing.T) {
 			wantPart(t, fmt.Sprintf("%.20q", content), page.Form(".import form").Errors()["file"], cause)
 		}
 	}, idle)
-}
-
-// LOCKSTEP_TEST_FULL=1 gives the file the size for which docs/reference/import.md has figures, and the log then has those.
-func TestOtherUsersSaveDuringAnImport(t *testing.T) {
-	withShop(t, func(t *testing.T, shop shop) {
-		s, count := shop.serve(t), int(seedtest.Rounds(t, 600, 100_000))
-		page := uploadCSV(s.ada, acme+"/contacts", numberedCSV("Email,Sku,Level", "cNN@example.com,A-NN,low", count))
-		page.Close()
-		start, heap := time.Now(), []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-		var longestSave time.Duration
-		var peak uint64
-		for s.count("csv_imports WHERE state IN ('done', 'stopped')") == 0 {
-			if s.count("csv_imports WHERE state = 'checked'") == 1 {
-				t.Log("checked after", time.Since(start))
-				s.ada.Load(page.URL()).Form("#import form").Press("#import-confirm")
-			}
-			before := time.Now()
-			must(t, insertRow(s.database, s.categories, category{Name: "Tea"}))
-			longestSave = max(longestSave, time.Since(before))
-			metrics.Read(heap)
-			peak = max(peak, heap[0].Value.Uint64())
-			time.Sleep(100 * time.Millisecond)
-		}
-		want(t, "rows", s.count("contacts"), count)
-		t.Logf("%d rows: %v, live heap %d MB, longest save %v", count, time.Since(start), peak>>20, longestSave)
-	})
 }

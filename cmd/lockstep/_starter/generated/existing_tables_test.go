@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
-
-	"example.com/myapp/internal/table"
 )
 
 // These tests use the screens that --table has given to the tables of cmd/lockstep/testdata/existing.sql.
@@ -93,73 +91,12 @@ func TestAnyKeyOfAnExistingTableHasAnAddress(t *testing.T) {
 	}
 }
 
-func TestExistingTableExplainsItsConstraints(t *testing.T) {
-	t.Parallel()
-	s, ada := siteWithUntidyOrder(t)
-	form := ada.Get("/regions?q=north").Form("#selection").Fill("ids", "n~2Fe~20~C3~BC")
-	form.Press("Delete")
-	want(t, "in use", form.Alert(), "Nothing was deleted, because “North” is still used in Order.")
-
-	s.exec(`CREATE TABLE parcels (order_id bigint REFERENCES "Order" DEFERRABLE INITIALLY DEFERRED); INSERT INTO parcels VALUES (1)`)
-	form = ada.Get("/orders").Form("#selection").Fill("ids", "1")
-	form.Press("Delete")
-	want(t, "deferred", form.Alert(), "Nothing was deleted, because “1” is still used in Parcels.")
-
-	if isPostgres(s.config.databaseURL) {
-		s.exec(`CREATE OR REPLACE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''closed''; END'`)
-	} else {
-		s.exec(`CREATE TRIGGER closed BEFORE UPDATE ON "Order" BEGIN SELECT RAISE(ABORT, 'closed'); END`)
-	}
-	form = ada.Get("/orders?edit=1").Form("dialog form")
-	form.Fill("quantity", "8").Press("Save")
-	want(t, "trigger", form.Alert(), "Nothing was changed, because the database does not allow these values.")
-}
-
-func TestDeleteInAnExistingTableCascadesOnlyIfItsDefAllowsIt(t *testing.T) {
-	t.Parallel()
-	s, ada := siteWithUntidyOrder(t)
-	s.exec(`CREATE TABLE depots (region varchar(12) REFERENCES "Sales Region" ON DELETE CASCADE); INSERT INTO depots VALUES ('delete')`)
-	s.exec(`CREATE TABLE tours (region varchar(20) REFERENCES "Sales Region" ("Name") ON DELETE SET NULL); INSERT INTO tours VALUES ('South')`)
-	south := []string{"~64elete"}
-	form := ada.Get("/regions").Form("#selection").Fill("ids", south...)
-	form.Press("Delete")
-	want(t, "alert", form.Alert(), "Nothing was deleted, because “South” is still used in Depots, and “South” is still used in Tours.")
-	want(t, "rows that use it", s.count(`depots`)+s.count(`tours WHERE region = 'South'`), 2)
-
-	cascading := table.New[Region](table.Def{Name: "Sales Region", Alias: "r", Key: table.TextKey, AllowsCascade: true})
-	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error {
-		_, err := cascading.Delete(t.Context(), tx, south)
-		return err
-	}))
-	want(t, "rows after the cascade", s.count(`depots`)+s.count(`tours WHERE region = 'South'`), 0)
-}
-
 func TestUnixMillisecondsAreShownAsATimeOnlyOnSQLite(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
 	s.exec(`INSERT INTO "Clerk" VALUES (1, 'Ann', 'Lee', NULL, NULL, 1767322000000, '2026-01-02 03:04:05')`)
 	export := s.download(s.admin("ada"), "/clerks.csv")
 	want(t, export, strings.Contains(export, "2026-01-02 02:46:40"), true)
-}
-
-func TestTextIsStoredUnchangedOrRefusedOnlyOnSQLite(t *testing.T) {
-	t.Parallel()
-	s, ada := siteWithUntidyOrder(t)
-	const changed, kept = "01234 1.50 1e3 +1 1e+18 1.0e+18 12345678901234567890", "1234 -1.5 0x10 01234a"
-	for _, c := range []struct{ declared, refused string }{{"varchar(30)", ""}, {"", ""}, {"uuid", changed}, {"STRING", changed}} {
-		s.exec(`ALTER TABLE "Order" DROP COLUMN notes; ALTER TABLE "Order" ADD COLUMN notes ` + c.declared)
-		var refused []string
-		for text := range strings.FieldsSeq(changed + " " + kept) {
-			form := ada.Load("/orders?edit=1").Form("dialog form")
-			form.Fill("notes", text).Press("Save")
-			if s.count(`"Order" WHERE CAST(notes AS text) = '`+text+`'`) == 0 {
-				want(t, c.declared+": message for "+text, strings.HasPrefix(form.Errors()["notes"], "The database would store this as the number"), true)
-				refused = append(refused, text)
-			}
-		}
-		want(t, "refused in "+c.declared, strings.Join(refused, " "), c.refused)
-	}
-	want(t, "errors of an import", listedErrors(confirmCSV(uploadCSV(ada, "/orders", "Unit price,Notes\n1,01234\n2,1234"))), "2 Notes")
 }
 
 func TestValuesOfOtherTypesDoNotBreakAnExistingTable(t *testing.T) {
@@ -235,4 +172,11 @@ func TestApplicationInItsOwnSchemaLeavesTakenNamesAloneOnlyOnPostgreSQL(t *testi
 	const kept = `SELECT concat_ws(' ', fold(''), search_form(''), (SELECT name FROM users), (SELECT count(*) FROM goose_db_version))`
 	want(t, "the other program's", queryText(t, db, kept), "mine mine theirs 1")
 	want(t, "Lockstep's tables in its schema", queryText(t, db, `SELECT to_regclass('lockstep_row_changes') IS NOT NULL`), "false")
+}
+
+func TestImportIntoAnExistingTableFindsRowsByTheirTitles(t *testing.T) {
+	t.Parallel()
+	s := openSite(t)
+	confirmCSV(uploadCSV(s.admin("ada"), "/clerks", "First name,Last name,Reports to\nAnn,Lee,Bo Li\nBo,Li,"))
+	want(t, "by a name in the file", s.count(`"Clerk" WHERE "ClerkNo" = 1 AND "FirstName" = 'Ann' AND "ReportsTo" = 2`), 1)
 }

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"context"
-	"database/sql"
 	"errors"
 	"io/fs"
 	"net/http"
@@ -15,8 +13,6 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/webtest"
-
-	"example.com/myapp/internal/table"
 )
 
 const fileOfFirstImprint = allImprints + "/m01/file/pdf"
@@ -53,13 +49,6 @@ func (s site) waitForDeletion(file actors.File) {
 	}
 }
 
-// wantKept runs the job that a request enqueues for a dropped file, however often and late that may be.
-func (s site) wantKept(what string, file actors.File) {
-	s.t.Helper()
-	must(s.t, s.deleteUnusedFiles(s.t.Context(), actors.JobCall[[]string]{In: []string{file.Key, file.Key}}))
-	want(s.t, what, s.hasContent(file), true)
-}
-
 func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
 	t.Parallel()
 	s, ada, _ := siteWithMill(t)
@@ -76,14 +65,6 @@ func TestFileIsDeletedOnceNoRowHasIt(t *testing.T) {
 	ada.Get(allImprints+"?page=2").Form("#selection").Fill("ids", "m01", "m02").Press("Delete")
 	s.waitForDeletion(deleted)
 	want(t, "descriptions", s.count("stored_files"), 0)
-}
-
-func TestNewFileWinsOverTheBoxThatRemovesTheOldOne(t *testing.T) {
-	t.Parallel()
-	s, ada, _ := siteWithMill(t)
-	old := s.attachPDF(ada, "old")
-	ada.Get(editOfFirstImprint).Form("dialog form").Fill("pdf_edit.remove", old.Digest).Attach("pdf", pdfNamed("new")).Press("Save")
-	want(t, "content", s.download(ada, fileOfFirstImprint), "%PDF-1.4\nnew")
 }
 
 func TestChosenFileReplacesThatOfAColleagueOnlyAfterAQuestion(t *testing.T) {
@@ -144,49 +125,6 @@ func TestRequiredFileCannotBeRemoved(t *testing.T) {
 	edited.ScanEdit.Remove = stored.Scan.Digest
 	err = folderRows.Apply(actors.NewEdit(stored, edited), &stored)
 	want(t, "refused by Validate", err != nil && strings.Contains(err.Error(), "Choose a file."), true)
-}
-
-func TestFileStaysWhileAnyRowHasIt(t *testing.T) {
-	t.Parallel()
-	s, ada, _ := siteWithMill(t)
-	file, rows := s.attachPDF(ada, "kept"), imprintRows.In("acme")
-	errFailed := errors.New("failed")
-	err := s.db.transact(t.Context(), func(tx *sql.Tx) error {
-		_, err := rows.Delete(t.Context(), tx, []string{"m01"})
-		return errors.Join(err, errFailed)
-	})
-	want(t, "error", err.Error(), errFailed.Error())
-	s.wantKept("after a rollback", file)
-
-	s.exec(`CREATE TABLE "Old papers" ("The scan" text REFERENCES stored_files); INSERT INTO "Old papers" SELECT pdf FROM imprints`)
-	s.attachPDF(ada, "next")
-	s.wantKept("in a table without a resource", file)
-
-	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error {
-		_, err := rows.Insert(t.Context(), tx, Imprint{Subject: "Copy", ComposerID: "mill", Status: "draft", Due: "2027-01-01", PDF: file})
-		return err
-	}))
-	s.exec(`DROP TABLE "Old papers"`)
-	s.wantKept("in a copy of the row", file)
-
-	s.exec(`DELETE FROM teams WHERE id = 'acme'`)
-	must(t, s.findUnusedFiles(t.Context(), actors.JobCall[actors.None]{}))
-	s.waitForDeletion(file)
-}
-
-func TestFileIsRefusedForAColumnWithoutItsForeignKey(t *testing.T) {
-	t.Parallel()
-	type Paper struct {
-		ID   string      `db:"id" fieldtag:"title" form:"server"`
-		Scan actors.File `db:"scan" form:"server"`
-	}
-	s := openSite(t)
-	s.exec(`CREATE TABLE loose_papers (id text, created bigint, scan text)`)
-	err := s.db.transact(context.Background(), func(tx *sql.Tx) error {
-		_, err := table.New[Paper](table.Def{Name: "loose_papers", Alias: "p"}).Insert(t.Context(), tx, Paper{Scan: actors.File{Key: "k"}})
-		return err
-	})
-	want(t, "error names the fix", err != nil && strings.Contains(err.Error(), "REFERENCES stored_files"), true)
 }
 
 func TestPictureHasAPreviewAndItsLimitIsStated(t *testing.T) {

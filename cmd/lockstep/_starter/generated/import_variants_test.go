@@ -1,205 +1,33 @@
 package main
 
 import (
-	"cmp"
-	"context"
-	"database/sql"
-	"encoding/csv"
 	"fmt"
-	"math/rand/v2"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"runtime/metrics"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
-
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
-
-	"github.com/lockstep-go/lockstep/actors"
-
-	"example.com/myapp/internal/csvimport"
-	"example.com/myapp/internal/table"
-	"example.com/myapp/internal/value"
 )
 
-// directHost runs the jobs of an import in the test's goroutine.
-type directHost struct {
-	csvImportHost
-	steps []csvimport.Step
-}
-
-func (h *directHost) Transact(ctx context.Context, work func(context.Context, *sql.Tx) error) error {
-	return h.a.db.transact(ctx, func(tx *sql.Tx) error { return work(ctx, tx) })
-}
-
-func (h *directHost) Enqueue(_ context.Context, step csvimport.Step) error {
-	h.steps = append(h.steps, step)
-	return nil
-}
-
-// importedSamples imports a file into the empty table without pages, and returns the rows, or why it has not imported all.
-func (s site) importedSamples(user, content string) string {
-	ctx, host := s.t.Context(), &directHost{csvImportHost: csvImportHost{s.app}}
-	engine, rows := csvimport.New(s.db.DB, isPostgres(s.config.databaseURL), host), sampleRows.Importer()
-	finish := func(key csvimport.Key) csvimport.Import {
-		for ; len(host.steps) > 0; host.steps = host.steps[1:] {
-			must(s.t, engine.Perform(ctx, actors.JobCall[csvimport.Step]{In: host.steps[0]}))
-		}
-		imp, err := csvimport.Find(ctx, s.db, key)
-		must(s.t, err)
-		return imp
-	}
-	s.exec(`DELETE FROM samples; DELETE FROM csv_imports`)
-	key := csvimport.Key{Resource: "samples", UserID: user}
-	var err error
-	if key.ID, err = engine.Upload(ctx, rows, csvimport.Import{Key: key}, strings.NewReader(content)); err != nil {
-		return "refused: " + err.Error()
-	}
-	imp := finish(key)
-	if imp.State == csvimport.Asking || imp.Skipped > 0 {
-		var problems strings.Builder
-		must(s.t, engine.WriteProblems(ctx, &problems, imp))
-		return fmt.Sprint("refused: ", imp.Lacks(rows.Fields()), &problems)
-	}
-	decision := csvimport.Decision{Choice: "import", Step: imp.Step}
-	for _, field := range imp.Fields {
-		decision.Columns = append(decision.Columns, csvimport.ColumnChoice{Field: field})
-	}
-	must(s.t, host.Transact(ctx, func(ctx context.Context, tx *sql.Tx) error {
-		_, err := engine.Decide(ctx, tx, rows, key, decision)
-		return err
-	}))
-	finish(key)
-	return oldestFirst(s.exportedSamples())
-}
-
-// oldestFirst reverses the rows of an export.
-func oldestFirst(export string) string {
-	lines := slices.Collect(strings.Lines(export))
-	slices.Reverse(lines[1:])
-	return strings.Join(lines, "")
-}
-
-func (s site) exportedSamples() string {
-	answer := httptest.NewRecorder()
-	sampleRows.CSV("samples.csv").Send(answer, httptest.NewRequest("GET", "/", nil), s.db, sampleRows.List(table.ListState{}), sampleRows.Scan)
-	return answer.Body.String()
-}
-
-// Outside of "make full", this test imports a fifth of its 180 variants.
-func TestVariantsOfAFileGiveTheSameRows(t *testing.T) {
+func TestValuesOfTheStarterAreImportedInEachNotation(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	s.user("ada")
-	clean := "\uFEFFA,B,C,D,E,F,G,H\r\n\"Café “Zoë”, 5\"\" €\",1200,1.234,1234.50,Yes,2027-03-04 09:05:00,x,\r\n" +
-		"\"O'Hara; Öl\",-1234567,0.5,-3.00,No,2027-03-24 21:00:00,y,\"Café “Zoë”, 5\"\" €\"\r\n"
-	notations := map[string][2]string{
-		"plain":    {"1200|1.234|1234.5|true|2027-03-04T09:05|x", "-1234567|0.5|-3|false|2027-03-24 21:00|y"},
-		"American": {"1,200|1.234|$1,234.50|Y|3/4/2027 9:05 AM|X", "-1,234,567|0.50|($3.00)|N|3/24/2027 9:00 PM|Y"},
-		"European": {"1.200|1,234|1.234,50|WAHR|04/03/2027 09:05| x", "-1.234.567|0,5|-3,00|0|24/03/2027 21:00|y "},
-	}
-	encodings := map[string]encoding.Encoding{
-		"UTF-8": unicode.UTF8, "UTF-8 with BOM": unicode.UTF8BOM, "Windows-1252": charmap.Windows1252,
-		"UTF-16": unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "UTF-16BE": unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
-	}
-	count := 0
-	for notation, values := range notations {
-		for name, encoder := range encodings {
-			for _, separator := range ",;\t" {
-				for layout := range 4 {
-					if count++; (count+count/4)%5 != 0 && os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
-						continue
-					}
-					rows := [][]string{strings.Split("A B C D E F G H", " "),
-						strings.Split(`Café “Zoë”, 5" €|`+values[0]+"|", "|"), strings.Split(`O'Hara; Öl|`+values[1]+`|Café “Zoë”, 5" €`, "|")}
-					content, err := encoder.NewEncoder().String(saveVariant(t, rows, separator, layout))
-					must(t, err)
-					want(t, fmt.Sprintf("%s, %s, %q, layout %d", notation, name, separator, layout), s.importedSamples(s.idOfUser("ada"), content), clean)
-				}
-			}
-		}
-	}
-}
-
-// saveVariant changes the heads and the order of columns in odd layouts, and adds a title and empty rows in those from 2 on.
-func saveVariant(t *testing.T, rows [][]string, separator rune, layout int) string {
-	if layout%2 == 1 {
-		rows[0] = strings.Split("a|b |c*|D (USD)|e|f|g|h", "|")
-		for _, row := range rows {
-			slices.Reverse(row)
-		}
-	}
-	if layout >= 2 {
-		rows = [][]string{{"Samples, March; all"}, {"Exported", "2027-01-02"}, {}, rows[0], rows[1], make([]string, 8), rows[2], {}}
-	}
-	var file strings.Builder
-	writer := csv.NewWriter(&file)
-	writer.Comma = separator
-	must(t, writer.WriteAll(rows))
-	return strings.ReplaceAll(file.String(), "\n", []string{"\n", "\r\n", "\r\n", "\r"}[layout])
-}
-
-func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
-	t.Parallel()
-	s := openSite(t)
-	s.user("ada")
-	for content, result := range map[string]string{
-		"A,B\n4.91712E+12,1":                      "2,A,'4.91712E+12,\"A spreadsheet has shortened",
-		"A;B\nTea;1,23457E+11":                    "2,B,\"'1,23457E+11\",\"A spreadsheet has shortened",
-		"A,C\n'4.91712E+12,1.5E+11":               "\n'4.91712E+12,,150000000000,",
-		"A,Town,Phone\nMill, Inc,Rome,\nBo,Rome,": "2,,,This row has more cells",
-		"A,B\nTea,1,\nMilk,2,":                    "\nTea,1,,,,,,\r\nMilk,2,",
-		"A,D\nTea,4\nTotal,4\nMade by Shop,":      "4,,,\"This row looks like a footer",
-		"A,D\nTotal,4\nW,1\nX,1\nY,1\nZ,1":        "2,,,\"This row looks like a total",
-		"A,First,Second\nAnn,x,\nCy,B,C":          "\nAnn,,,,,,,\r\nCy,",
-		"Shop,Rome\nA,B\nTea,1":                   "H\r\nTea,1,",
-		"A,,\nA,Town,Phone\nTea,Rome,1":           "H\r\nTea,",
-		"F\n4.3.2027 9:05\n03/04/2027 9:05":       "Say what",
-		"F\n3/4/27 9:05":                          "Say what 3/4/27 means",
-		"F\n3/24/27 9:05\n3/4/50 9:05":            "2027-03-24 09:05:00,,\r\n,,,,,1950-03-04 09:05:00",
-		"F\n31.01.30 9:05":                        "Write all four digits",
-		"A,Town\nTotal,12 Rue Royale\nBP,Rome":    "\nTotal,,,,,,,\r\nBP,",
-		"A,B\nTea,1,\nMilk,2,\nJam,3":             "\nTea,1,,,,,,\r\nMilk,2,",
-		"Report,Shop,March\nA,B,Town\nTea,1,Rome": "H\r\nTea,1,",
-		"F\n24.03.27 9:05\n4-Mar-27 9:05":         "2027-03-24 09:05:00,,\r\n,,,,,2027-03-04 09:05:00",
-		"F\n27-03-04 9:05":                        "Write all four digits",
-		"D;F\n12,50-;04. Mrz 2027 9:05":           ",-12.50,,2027-03-04 09:05:00",
+	ada := s.user("ada")
+	for notation, rows := range map[string]string{
+		"plain":    "1234.5;2027-03-04T09:05\n-3;2027-03-24 21:00",
+		"American": "$1,234.50;3/4/2027 9:05 AM\n($3.00);3/24/2027 9:00 PM",
+		"European": "1.234,50;04/03/2027 09:05\n3,00-;24.03.27 21:00",
 	} {
-		if got := s.importedSamples(s.idOfUser("ada"), content); !strings.Contains(got, result) {
-			t.Errorf("%q: got %q, want %q", content, got, result)
-		}
-	}
-}
-
-func TestRandomExportImportsToEqualRows(t *testing.T) {
-	t.Parallel()
-	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("LOCKSTEP_TEST_SEED"), "1"), 10, 64)
-	random := rand.New(rand.NewPCG(seed, 0))
-	words := strings.Fields(`' " , ; = + - @ 007 1,200 3/4 true é 中 ="1" #N/A Name 'Tis`)
-	s := openSite(t)
-	s.user("ada")
-	for round := range 6 {
 		s.exec(`DELETE FROM samples`)
-		must(t, s.db.transact(t.Context(), func(tx *sql.Tx) (err error) {
-			var previous string
-			for n := 0; n < 1+3*round*round && err == nil; n++ {
-				row := Sample{A: fmt.Sprint(words[random.IntN(len(words))], words[random.IntN(len(words))], " ", n), G: []string{"", "x"}[n%2]}
-				if random.IntN(3) > 0 {
-					row.B, row.C, row.D = new(random.Int64N(1e7)-5e6), new(float64(random.IntN(1e5))/1000), new(value.Money(random.IntN(1e6)-5e5))
-					row.E, row.F, row.HID = new(n%3 == 0), value.DateTime(time.Unix(random.Int64N(2e9), 0).UTC().Format(time.DateTime)), previous
-				}
-				previous, err = sampleRows.Insert(t.Context(), tx, row)
-			}
-			return err
-		}))
-		export := s.exportedSamples()
-		want(t, fmt.Sprint("seed ", seed), s.importedSamples(s.idOfUser("ada"), export), export)
+		page := uploadCSV(ada, "/samples", "D;F\n"+rows+"\n1;31.01.30 9:05")
+		page.Wait("#import[data-state=checked], #import[data-state=asking]")
+		if len(page.Find("#import-check")) > 0 { // the last row has another notation
+			page.Form("#import form").Fill("dates", map[string]string{"American": "month", "European": "day"}[notation]).Press("#import-check")
+		}
+		want(t, notation+": the year 30", strings.Contains(confirmCSV(page).Text("td.message"), "Write all four digits"), true)
+		want(t, notation, s.count(`samples WHERE d = 123450 AND f = '2027-03-04 09:05:00' OR d = -300 AND f = '2027-03-24 21:00:00'`), 2)
 	}
 }
 

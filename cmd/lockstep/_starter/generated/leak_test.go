@@ -13,9 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web/webtest"
-
-	"example.com/myapp/internal/table"
 )
 
 // Random users work in several teams and tabs, on two processes. Each row has a word of its own. A ledger knows who was a member of the

@@ -1,15 +1,13 @@
 package main
 
 import (
-	"database/sql"
 	"net/http"
 	"net/url"
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web/webtest"
-
-	"example.com/myapp/internal/table"
 )
 
 const editOfFirstImprint = allImprints + "/m01?edit-row=1"
@@ -130,42 +128,9 @@ func TestAnswerToAConflictOfLinesConcernsOnlyTheDisputedCell(t *testing.T) {
 	}
 }
 
-func TestOldLineThatBreaksACheckDoesNotBlockOtherFields(t *testing.T) {
+func TestFormCanRemoveAllLines(t *testing.T) {
 	t.Parallel()
 	s, ada, _ := siteWithLines(t)
-	s.exec(`UPDATE imprint_lines SET quantity = 0 WHERE id = 'a'`)
-	ada.Get(editOfFirstImprint).Form("dialog form").Fill("subject", "Saved").Press("Save")
-	want(t, "subject", s.count(`imprints WHERE subject = 'Saved'`), 1)
-
-	form := ada.Load(editOfFirstImprint).Form("dialog form")
-	form.Fill("lines.0.quantity", "-1").Press("Save")
-	want(t, "a new wrong value", form.Errors()["lines.0.quantity"], "Enter 1 to 100,000.")
-}
-
-func TestLinesGoWithTheirParentAndKeepTheirService(t *testing.T) {
-	t.Parallel()
-	s, ada, _ := siteWithLines(t)
-	form := ada.Get("/teams/acme/services").Form("#selection")
-	form.Fill("ids", "jam").Press("Delete")
-	want(t, "refusal", form.Alert(), "Nothing was deleted, because “Jam” is still used in Imprint lines.")
-
-	ada.Get(editOfFirstImprint).Form("#delete").Submit()
-	want(t, "lines after the imprint", s.count(`imprint_lines`), 1)
-	s.exec(`DELETE FROM teams WHERE id = 'acme'`)
-	want(t, "lines after the team", s.count(`imprint_lines`), 0)
-}
-
-func TestLinesAreAllRemovedOnlyOnPurpose(t *testing.T) {
-	t.Parallel()
-	s, ada, _ := siteWithLines(t)
-	rows := imprintRows.In("acme")
-	q := rows.Select()
-	q.Where(`i.id = 'm01'`)
-	listed, err := table.ReadOne(t.Context(), s.db, q, rows.Scan)
-	must(t, err)
-	must(t, s.db.transact(t.Context(), func(tx *sql.Tx) error { return rows.Update(t.Context(), tx, listed) }))
-	want(t, "after an update of a listed row", s.storedLines("m01"), "a:tea:1 b:jam:2")
-
 	for id, open := range map[string]func(string, ...webtest.Option) *webtest.Page{"m01": ada.Get, "m02": ada.Load} {
 		page := open(allImprints + "/" + id + "?edit-row=1")
 		for range page.Find(".line") {

@@ -84,8 +84,9 @@ func TestPageOfAnUnknownRowIsNotFound(t *testing.T) {
 			want(t, id+rest, s.get(ben, "/teams/beta/composers/"+id+rest).StatusCode, http.StatusNotFound)
 		}
 	}
-	for _, id := range []string{"mill", "%00", "%FF"} {
-		want(t, "lines of the export", strings.Count(s.download(ben, "/teams/beta/composers/"+id+"/imprints.csv"), "\n"), 1)
+	want(t, "lines of the export", strings.Count(s.download(ben, "/teams/beta/composers/mill/imprints.csv"), "\n"), 1)
+	for _, id := range []string{"%00", "%FF"} { // no live query has such a parameter, so no rule can allow it
+		want(t, "export under "+id, s.get(ben, "/teams/beta/composers/"+id+"/imprints.csv").StatusCode, http.StatusBadRequest)
 	}
 }
 

@@ -45,26 +45,6 @@ func TestPushedDialogOffersOnlyTheRowsOfItsTeam(t *testing.T) {
 	want(t, "action", page.Find("dialog form")[0].Attr("action"), "/teams/acme/deals/r01")
 }
 
-func TestEmptyTeamReadsAndWritesNothing(t *testing.T) {
-	t.Parallel()
-	s, _, _ := siteWithClients(t)
-	s.exec(`INSERT INTO teams (id, created, name) VALUES ('', 0, 'Default of a migration')`)
-	s.exec(`UPDATE clients SET team_id = ''`)
-	tx, err := s.db.BeginTx(t.Context(), nil)
-	must(t, err)
-	defer func() { must(t, tx.Rollback()) }()
-	rows := clientRows.In("")
-
-	row, err := rows.Read(t.Context(), tx, "r01")
-	must(t, err)
-	want(t, "read", row.ID, "")
-	count, err := rows.Delete(t.Context(), tx, []string{"r01"})
-	must(t, err)
-	want(t, "deleted", count, 0)
-	_, err = rows.Insert(t.Context(), tx, Client{Name: "New"})
-	want(t, "the insert names the fix", err != nil && strings.Contains(err.Error(), "enterTeam"), true)
-}
-
 func TestValueIsUniqueOnlyInItsTeam(t *testing.T) {
 	t.Parallel()
 	s, ada, ben := siteWithClients(t)

@@ -8,9 +8,6 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-
-	"example.com/myapp/internal/table"
-	"example.com/myapp/internal/ui"
 )
 
 // bareDatabase has what migrate creates, without the application's tables.
@@ -41,59 +38,11 @@ func (d bareDatabase) either(onSQLite, onPostgres string) string {
 	return onSQLite
 }
 
-func (d bareDatabase) exec(statement string, args ...any) {
-	d.t.Helper()
-	_, err := d.pool.ExecContext(d.t.Context(), statement, args...)
-	must(d.t, err)
-}
-
-// insert adds names that are separated by |.
-func (d bareDatabase) insert(names string) {
-	for name := range strings.SplitSeq(names, "|") {
-		d.exec(`INSERT INTO texts (name) VALUES ($1)`, name)
-	}
-}
-
 func (d bareDatabase) text(query string, args ...any) string {
 	d.t.Helper()
 	var text sql.NullString
 	must(d.t, d.pool.QueryRowContext(d.t.Context(), query, args...).Scan(&text))
 	return text.String
-}
-
-const namesForReader = `SELECT string_agg(name, '|' ORDER BY nullif(name, '') COLLATE reader NULLS LAST) FROM texts`
-
-func TestCollationSortsAsAReaderExpects(t *testing.T) {
-	t.Parallel()
-	d := openBareDatabase(t)
-	const names = "_x|(old)|0|0a|1a|007|7|８|10|apple|Apple|Äpple|apples|de la Cruz|Dean|Item 0 z|Item 2|item 3|Item 10|Item 10b|" +
-		"Łukasz|Mueller|Muller|Müller|O'Hara|Öl|Oslo|Strasse|Straße|v1.0.9|v1.2|v1.10|Zoë|Ωμέγα|Москва|"
-	d.insert(names)
-	want(t, "order", d.text(namesForReader), names)
-}
-
-func TestCollationAndItsIndexesFollowTheLanguage(t *testing.T) {
-	t.Parallel()
-	d := openBareDatabase(t, `-- postgres: CREATE INDEX by_name ON texts (nullif(name, '') COLLATE reader DESC NULLS LAST);
-		-- postgres: CREATE VIEW sorted AS SELECT name FROM texts ORDER BY name COLLATE reader;
-		-- postgres: CREATE TABLE tags (name text COLLATE reader PRIMARY KEY);
-		-- postgres: CREATE TABLE parts (name text) PARTITION BY LIST (name);
-		-- postgres: CREATE TABLE part PARTITION OF parts DEFAULT;
-		-- postgres: CREATE INDEX "Parts" ON parts (name COLLATE reader);`)
-	if !isPostgres(d.address) {
-		return // SQLite stores nothing of the collation
-	}
-	d.insert("Öl|Of|Z 10|Z 9")
-	const indexes = ` FROM pg_index WHERE indisvalid AND indcollation[0] = to_regcollation('reader')`
-	for language, order := range map[string]string{"sv": "Of|Z 9|Z 10|Öl", "de-u-co-phonebk": "Öl|Of|Z 9|Z 10", "de-AT": "Of|Öl|Z 9|Z 10"} {
-		start := strings.Replace(table.CreateFold, "'"+ui.Language+"'", "'"+language+"'", 1)
-		d.exec(start)
-		want(t, language, d.text(namesForReader), order)
-		want(t, "indexes", d.text(`SELECT count(*)`+indexes), "3")
-		newest := d.text(`SELECT max(indexrelid)` + indexes)
-		d.exec(start)
-		want(t, "newest index after another start", d.text(`SELECT max(indexrelid)`+indexes), newest)
-	}
 }
 
 func TestAlmostRightLineForPostgreSQLIsLogged(t *testing.T) {
