@@ -66,7 +66,8 @@ type Def struct {
 // Enums has the possible values of fields, by their names in JSON.
 type Enums map[string][]string
 
-// References has the rows to which fields can refer, by their names in JSON.
+// References has the rows to which fields can refer, by their names in JSON. Insert and Update accept the empty id. So let Validate
+// refuse it if the reference is required, which also tells an import that it needs the column. Otherwise give the field the fieldtag null.
 type References map[string]AnyChoices
 
 // Lines has the tables whose rows are edited in the form of their parent, by the name in JSON of the parent's slice:
@@ -126,6 +127,11 @@ const (
 //
 //	Scan     actors.File    `json:"scan" db:"scan"`
 //	ScanEdit table.FileEdit `json:"scan_edit" db:"-"`
+//
+// A form replaces the file with the first of these inputs, and removes it with the second. [One.File] serves it.
+//
+//	<input type="file" { views.Field(ctx, "scan", row.Scan)... }/>
+//	<input type="checkbox" value={ row.Scan.Digest } { views.Field(ctx, "scan_edit.remove", "")... }/>
 type FileEdit struct {
 	Seen   string `json:"seen"`   // is ignored; a page of release 0.6 sends it, and would be refused without this field
 	Remove string `json:"remove"` // the Digest of the stored file, if the user wants to remove it
@@ -153,4 +159,3 @@ func (d Def) forRows(row reflect.Type) rows.Def {
 	}
 	return def
 }
-

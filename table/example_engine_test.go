@@ -50,7 +50,7 @@ var (
 	plantImport = table.NewImport("plants", "Plants", plantRows, isGardener)
 
 	Plants    = table.NewList("plants", plantRows, plantRows.List)
-	PlantList = views.Component1("plant_list", Plants, plantList)
+	PlantList = views.Keyed1("plant_list", Plants, plantList)
 	AddPlant  = views.DefineForm[Plant]("add_plant")
 )
 
@@ -130,7 +130,7 @@ func openGarden(ctx context.Context, address string, store files.Store) (*garden
 		return nil, err
 	}
 	mux := http.NewServeMux()
-	mux.Handle("/lockstep/", live.Handler())
+	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	mux.Handle("GET /plants", live.Page(showPlants))
 	mux.Handle("POST /plants", web.WriteCommand(live, AddPlant, insertPlant, web.Answer{Next: "/plants", Again: showPlants}, plantRows.Clean))
 	mux.Handle("GET /plants.csv", Plants.Export(live, engine, plantRows.StateOf))
@@ -143,6 +143,16 @@ func insertPlant(r *http.Request, tx *sql.Tx, row Plant) error {
 	return err
 }
 
+func byName(state table.ListState[string]) string {
+	state.Sort, state.Page = "name", 1
+	return state.URL("/plants")
+}
+
+func afterPage(state table.ListState[string], number int) string {
+	state.Page = number + 1
+	return state.URL("/plants")
+}
+
 // The next four functions stand for these templates:
 //
 //	templ gardenFrame(title string) {
@@ -153,7 +163,7 @@ func insertPlant(r *http.Request, tx *sql.Tx, row Plant) error {
 //	templ plantsPage(state table.ListState[string]) {
 //		@gardenFrame("Plants") {
 //			@views.Object(Plants.With(state)) {
-//				@PlantList
+//				@PlantList.Each("list", state)
 //			}
 //			@AddPlant.Form("/plants") {
 //				<input { views.Field(ctx, "name", "")... }/>
@@ -163,12 +173,16 @@ func insertPlant(r *http.Request, tx *sql.Tx, row Plant) error {
 //		}
 //	}
 //
-//	templ plantList(page table.Page[Plant]) {
-//		<ul>
+//	templ plantList(state table.ListState[string], page table.Page[Plant]) {
+//		<div>
+//			<a href={ byName(state) }>Sort by name</a>
 //			for _, row := range page.Rows {
-//				<li>{ plantRows.Title(row) }</li>
+//				<p>{ plantRows.Title(row) }</p>
 //			}
-//		</ul>
+//			if page.HasMore || page.Number*page.PerPage < page.Total {
+//				<a href={ afterPage(state, page.Number) }>Next</a>
+//			}
+//		</div>
 //	}
 
 func gardenFrame(title string) templ.Component {
@@ -180,18 +194,23 @@ func gardenFrame(title string) templ.Component {
 }
 
 func showPlants(r *http.Request) (templ.Component, error) {
+	state := plantRows.StateOf(r)
 	return withChildren(gardenFrame("Plants"),
-		withChildren(views.Object(Plants.With(plantRows.StateOf(r))), PlantList),
+		withChildren(views.Object(Plants.With(state)), PlantList.Each("list", state)),
 		withChildren(AddPlant.Form("/plants"), templ.Raw(`<input name="name"><input name="height"><button>Add</button>`)),
 	), nil
 }
 
-func plantList(page table.Page[Plant]) templ.Component {
-	var items strings.Builder
+func plantList(state table.ListState[string], page table.Page[Plant]) templ.Component {
+	var html strings.Builder
+	html.WriteString(`<div><a href="` + templ.EscapeString(byName(state)) + `">Sort by name</a>`)
 	for _, row := range page.Rows {
-		items.WriteString("<li>" + templ.EscapeString(plantRows.Title(row)) + "</li>")
+		html.WriteString("<p>" + templ.EscapeString(plantRows.Title(row)) + "</p>")
 	}
-	return templ.Raw("<ul>" + items.String() + "</ul>")
+	if page.HasMore || page.Number*page.PerPage < page.Total {
+		html.WriteString(`<a href="` + templ.EscapeString(afterPage(state, page.Number)) + `">Next</a>`)
+	}
+	return templ.Raw(html.String() + "</div>")
 }
 
 func withChildren(parent templ.Component, children ...templ.Component) templ.Component {

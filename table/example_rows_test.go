@@ -7,6 +7,7 @@ import (
 	"log"
 	"net/http"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table"
 )
 
@@ -20,6 +21,11 @@ type Recipe struct {
 	CookID string       `json:"cook_id" db:"cook_id" label:"Cook"`
 	Cook   string       `json:"cook" db:"c.name" fieldtag:"sort" form:"server"`
 	Steps  []RecipeStep `json:"steps" db:"-"`
+}
+
+// Validate makes the reference required, in a form and in an import. An optional one needs the fieldtag null instead.
+func (in Recipe) Validate(p *actors.Problems) {
+	p.Check("cook_id", in.CookID != "", "missing", "Choose the cook.")
 }
 
 // RecipeStep is a line of a Recipe.

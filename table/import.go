@@ -69,9 +69,12 @@ type Router interface {
 	Handle(pattern string, handler http.Handler)
 }
 
-// MountImport serves the pages of an import at the path of a list with /import at its end, and below that. The path can have parameters.
-// Call it for each route that shows the list, behind the same middleware. It panics if Config.Imports lacks the import,
-// or if Config.Files is nil.
+// MountImport serves the pages of an import at PATH/import, PATH/import/{csvImport} and PATH/import/{csvImport}/errors.csv. The path is
+// that of a list, and can have parameters. Call it for each route that shows the list, behind the same middleware. It panics if
+// Config.Imports lacks the import, or if Config.Files is nil.
+//
+// An http.ServeMux refuses these patterns beside one like PATH/{id}/scan, because both match some address. Give your route another
+// beginning there, such as PATH/rows/{id}/scan.
 func (e *Engine) MountImport(router Router, live *web.Live, path string, imp Import) {
 	list := imp.list()
 	if e.cfg.importNamed(list.Name) != list {

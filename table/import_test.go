@@ -62,7 +62,7 @@ func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
 		file := numberedCSV("E-mail,SKU,Level,Number", "cNN@example.com,,Low,NN", 300) +
 			"C0@example.com,\"o'k\n\",huge,=1+1\ncy@example.com,,HIGH,\nx@example.com,,,7\ny@example.com,,,,more\nTotal,,,44850\n"
 		page := checkCSV(s.ada, list, file)
-		want(t, "errors", listedErrors(page), "302 E-mail, 302 SKU, 302 Level, 302 Number, 304 Number, 305, 306, 306 E-mail")
+		want(t, "errors", listedErrors(page), "302 E-mail, 302 SKU, 302 Level, 302 Number, 304 Number, 305, 306")
 		download := s.download(s.ada, page.URL()+"/errors.csv")
 		wantPart(t, "formula", download, "302,Number,'=1+1,")
 		wantPart(t, "duplicate", download, "Line 2 already has this value.")

@@ -128,6 +128,20 @@ func TestGermanImportAndExportShowNoEnglishWord(t *testing.T) {
 	})
 }
 
+func TestTranslatedImportAcceptsTheEnglishHeads(t *testing.T) {
+	withShop(t, func(t *testing.T, shop shop) {
+		s := defineShop(shop.database, german()).serve(t, idle)
+		must(t, insertRow(s.database, s.categories, category{Name: "Tee"}))
+		page := s.ada.Load(acme + "/items/import")
+		file := webtest.File{Name: "items.csv", Content: []byte("Name;Price;Stock;Status;Category\nSencha;5;3;draft;Tee\n")}
+		page.Form(".import form").Attach("file", file).Submit()
+		page = s.finishImport(s.ada, page)
+		page.Form("#import form").Press("#import-confirm")
+		s.finishImport(s.ada, page)
+		want(t, "items with a category", s.count(`items WHERE category_id IS NOT NULL`), 1)
+	})
+}
+
 // inCyrillic replaces each letter of a text apart from its placeholders. So a Latin word on a page has not passed Translate, even if it
 // fills the placeholder of a text that has.
 func inCyrillic(_, text string) string {

@@ -5,7 +5,8 @@ import (
 )
 
 // Locale says how a program writes texts and values. It does not come from a request, because jobs and shared results have none. A nil
-// Locale stands for English, and each field may be zero. Do not change it after a table has got it.
+// Locale stands for English, and each field may be zero. Give the same one to each Scope, to Prepare and to the Config, and do not
+// change it afterwards.
 type Locale struct {
 	// Language is a BCP 47 tag, such as "de-DE". It decides the order of texts, the marks in numbers, and the separator of an export.
 	// Forms get their language from web.Config.Language, so return the same tag there.
@@ -40,8 +41,10 @@ func (l *Locale) mustFill() *locale.Locale {
 // methods, it works in titles, comboboxes, the search, the export and the import.
 //
 // A form and an import read it with its method UnmarshalText, or with UnmarshalForm if it has that too. The method must accept the text
-// of Cell, in which a number can have the decimal mark of the language. The database gets it as database/sql decides, and a list sorts it
-// as the database does.
+// of Cell. An import rewrites each date in that form, but passes a number as a user of the language could have typed it: with that
+// language's decimal mark, and perhaps with groups or a currency.
+//
+// The database gets the value as database/sql decides, and a list sorts it as the database does.
 type Value interface {
 	// Display returns the value as pages show it, such as $1,234.50.
 	Display() string

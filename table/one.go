@@ -65,6 +65,10 @@ func (o *One[T, S]) Readers(may func(ctx context.Context, scope S) error) actors
 
 // File returns the file in the field with a name in JSON, for web.Live.File. It asks the rule of [One.Readers]. If there is no such row,
 // field or file, it returns the zero File, which Live.File answers with 404.
+//
+//	r.Get("/invoices/{id}/file/{field}", live.File(func(r *http.Request) (actors.File, error) {
+//		return OneInvoice.File(r.Context(), rt, invoiceRows.RefOf(r, r.PathValue("id")), r.PathValue("field"))
+//	}))
 func (o *One[T, S]) File(ctx context.Context, c actors.Client, ref RowRef[S], field string) (actors.File, error) {
 	row, err := o.With(ref).Snapshot(ctx, c)
 	return o.table.File(&row, field), err

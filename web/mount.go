@@ -18,7 +18,7 @@ func (l *Live) Mount(r chi.Router) { l.routes(r, l.cfg.BasePath) }
 
 // Handler serves the connections of open pages and the library's script. Its paths are relative. Use it instead
 // of Mount if this server does not see Config.BasePath: in a router that is itself mounted below a path, or behind a proxy that
-// strips a prefix.
+// strips a prefix. On an http.ServeMux, it is mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler())).
 func (l *Live) Handler() http.Handler {
 	r := chi.NewRouter()
 	r.Use(followStripPrefix)

@@ -111,7 +111,7 @@ func (h heads) isExported(head string, spell func(string) string) bool {
 
 func isNamed(f rows.ImportField, head string, spell func(string) string) bool {
 	head = spell(head)
-	return head != "" && slices.ContainsFunc([]string{f.Label, f.Name, f.Column}, func(name string) bool { return spell(name) == head })
+	return head != "" && slices.ContainsFunc([]string{f.Label, f.EnglishLabel, f.Name, f.Column}, func(name string) bool { return spell(name) == head })
 }
 
 // match returns the field of each column, or "". If two columns fit a field equally well, neither gets it, and the user chooses.
@@ -145,7 +145,8 @@ func (imp Import) withKeys(fields []rows.ImportField) []rows.ImportField {
 	for i, f := range fields {
 		if column := slices.Index(imp.Fields, f.Name); f.IsReference && column >= 0 {
 			head := caseless(imp.Columns[column].Head)
-			if head != caseless(f.Label) && (head == caseless(f.Column) || bare(head) == bare(f.Name)) {
+			isLabel := head == caseless(f.Label) || head == caseless(f.EnglishLabel)
+			if !isLabel && (head == caseless(f.Column) || bare(head) == bare(f.Name)) {
 				fields[i] = f.WithKeys()
 			}
 		}

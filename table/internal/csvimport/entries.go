@@ -81,6 +81,10 @@ func (r run) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 	if e.ImportedRow, err = r.into.Decode(entered); err != nil {
 		return e, err
 	}
+	if refusal := r.imp.refusalOfRow(row); refusal != "" { // the problems of its cells only follow from that
+		e.Problems = []actors.Problem{{Message: r.say(refusal)}}
+		return e, nil
+	}
 	for _, f := range r.fields {
 		if !f.IsFloat && shortenedNumber.MatchString(r.imp.cellOf(row, f.Name)) {
 			e.refuse(f.Name, r.say(textShortened))
@@ -89,9 +93,6 @@ func (r run) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 		} else if f.Values != nil && e.HasProblem(f.Name) && !slices.Contains(f.Values, entered.Get(f.Name)) {
 			e.refuse(f.Name, r.say(textOneOf, "{values}", listValues(r.into.Locale, f.Values)))
 		}
-	}
-	if refusal := r.imp.refusalOfRow(row); refusal != "" {
-		e.refuse("", r.say(refusal))
 	}
 	return e, nil
 }

@@ -122,7 +122,7 @@ var germanOfPages = map[string]string{
 	"Your recent imports":           "Ihre letzten Importe",
 
 	"Import of “{name}”":              "Import von „{name}“",
-	"Your answer is needed":           "Ihre Antwort wird gebraucht",
+	"Your answer is needed":           "Bitte ergänzen Sie eine Angabe",
 	"Checking the file…":              "Die Datei wird geprüft …",
 	"No row can be imported":          "Keine Zeile kann importiert werden",
 	"Importing…":                      "Wird importiert …",
@@ -138,7 +138,7 @@ var germanOfPages = map[string]string{
 	"{done} of 1 row":                 "{done} von 1 Zeile",
 	"{done} of {count} rows":          "{done} von {count} Zeilen",
 
-	"You can leave this page. The button Import of the list leads back to it.":          "Sie können diese Seite verlassen. Die Schaltfläche „Import“ der Liste führt hierher zurück.",
+	"You can leave this page. The button Import of the list leads back to it.":          "Sie können diese Seite verlassen. Über den Import der Liste kommen Sie hierher zurück.",
 	"The check has found no errors. Rows are only added, and no stored row is changed.": "Die Prüfung hat keine Fehler gefunden. Zeilen werden nur hinzugefügt, und keine gespeicherte wird geändert.",
 	"1 of {total} rows will be skipped because of errors.":                              "1 von {total} Zeilen wird wegen Fehlern übersprungen.",
 	"{count} of {total} rows will be skipped because of errors.":                        "{count} von {total} Zeilen werden wegen Fehlern übersprungen.",

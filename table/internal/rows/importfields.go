@@ -15,6 +15,7 @@ import (
 // ImportField is a field that a cell can fill. The cell of a reference has the label of the other row.
 type ImportField struct {
 	Name, Label, Column string      // in JSON, for people, and in SQL
+	EnglishLabel        string      // is in the files that were exported before the program was translated
 	Kind                locale.Kind // of a reference, that of its label
 	Values              []string    // of an enum
 
@@ -48,6 +49,7 @@ func (im *Importer) Fields() []ImportField {
 			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.rows.def.Name, im.labelColumn(c)
 		}
 		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.labelOf(shown), shown.valueType(), shown.is("export"), im.titlePart(c)
+		f.EnglishLabel = im.rows.englishLabelOf(shown)
 		f.Kind, f.IsFloat = locale.KindOf(f.shown), reflect.Zero(f.shown).CanFloat()
 		if f.IsExported {
 			empty.Set(f.Name, "")
@@ -76,7 +78,7 @@ func (im *Importer) titlePart(c column) int {
 // labelColumn returns the column that shows a reference, such as category for category_id. Without one, it returns the reference.
 func (im *Importer) labelColumn(reference column) column {
 	i := slices.IndexFunc(im.rows.columns, func(c column) bool {
-		return c.isExpression && (c.name+"_id" == reference.name || im.rows.labelOf(c) == im.rows.labelOf(reference))
+		return c.isExpression && (c.name+"_id" == reference.name || im.rows.englishLabelOf(c) == im.rows.englishLabelOf(reference))
 	})
 	if i < 0 {
 		return reference

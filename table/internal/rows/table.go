@@ -199,7 +199,12 @@ func (t *Table) aliased() string {
 
 // labelOf returns the name of a column for people.
 func (t *Table) labelOf(c column) string {
-	return cmp.Or(t.locale.Say(c.field.Tag.Get("label")), t.locale.LabelOf(c.name))
+	return t.locale.Say(t.englishLabelOf(c))
+}
+
+// englishLabelOf is labelOf without its translation.
+func (t *Table) englishLabelOf(c column) string {
+	return cmp.Or(c.field.Tag.Get("label"), t.locale.Label(c.name))
 }
 
 // Title returns the name of a row.
