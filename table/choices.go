@@ -3,6 +3,8 @@ package table
 import (
 	"context"
 	"database/sql"
+	"errors"
+	"fmt"
 	"reflect"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -54,7 +56,7 @@ type lookup rows.Lookup
 func (l lookup) scopeID() string { return l.Scope }
 
 // NewChoices defines a live query with a name, for labels of the type L. It shows, orders and searches them as a list does. The scope is
-// that of the table which has the reference.
+// that of the table which has the reference. It panics about a mistake in the Source.
 //
 //go:noinline
 func NewChoices[L any, S ~string](name string, scope Scope[S], source Source) *Choices[S] {
@@ -63,6 +65,12 @@ func NewChoices[L any, S ~string](name string, scope Scope[S], source Source) *C
 }
 
 func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *untypedChoices {
+	if err := s.check(scope); err != nil {
+		panic(fmt.Sprintf("table: the choices %s: %v", name, err))
+	}
+	if label.Kind() == reflect.Pointer { // any label can be NULL
+		label = label.Elem()
+	}
 	source := &rows.Source{
 		Table: s.Table, Label: s.Label, LabelType: label, Detail: s.Detail, Order: s.Order,
 		KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key), InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
@@ -77,6 +85,23 @@ func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *
 	})
 	follow(query, tables, scope)
 	return &untypedChoices{query, source, tables}
+}
+
+func (s Source) check(scope untypedScope) error {
+	switch {
+	case s.Table == "" || s.Label == "":
+		return errors.New("the Source needs a Table and a Label")
+	case (s.Key == 0) != (s.KeyColumn == ""):
+		return errors.New("the Source needs both Key and KeyColumn, or neither")
+	case s.Where == "":
+		return nil
+	case s.IsShared || scope.column == "":
+		return errors.New("Source.Where says which rows a scope has, so it needs a Scope with a Column, and cannot be IsShared")
+	}
+	if err := statement.CheckMarks(s.Where, 1); err != nil {
+		return fmt.Errorf("Source.Where replaces the condition of the scope, so it needs one ? for the scope's id: %w", err)
+	}
+	return nil
 }
 
 func (c *Choices[S]) untyped() *untypedChoices { return c.choices }

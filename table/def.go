@@ -45,7 +45,7 @@ type Scope[S ~string] struct {
 // If a unique index is named TABLE_unique_COLUMN and ends with that column, the message about a taken value stands at the column's field.
 type Def struct {
 	Name, Alias string
-	Joins       []string   // LEFT JOINs for the expressions
+	Joins       []string   // LEFT JOINs for the expressions; one that another program can lead to another scope must compare the scopes
 	Enums       Enums      // are sorted in the order of their values
 	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
 	Lines       Lines      // are read and stored with their row
@@ -63,7 +63,8 @@ type Def struct {
 	Existing *Existing
 }
 
-// Enums has the possible values of fields, by their names in JSON.
+// Enums has the possible values of fields, by their names in JSON. An import accepts them and their labels, and no other value. For a
+// form, check the value in Validate.
 type Enums map[string][]string
 
 // References has the rows to which fields can refer, by their names in JSON. Insert and Update accept the empty id. So let Validate
@@ -74,7 +75,7 @@ type References map[string]AnyChoices
 //
 //	Lines []InvoiceLine `json:"lines" db:"-"`
 //
-// Read, Lock and Update fill that slice, and Insert and Update store it unless it is nil. In a row of a [Query] it is nil.
+// Read, Lock and Update fill that slice, and Insert and Update store it. In a row of a [Query] it is nil.
 type Lines map[string]*LineTable
 
 // LineTable is a table of [Lines].
@@ -84,8 +85,9 @@ type LineTable struct {
 	def          Def
 }
 
-// NewLines defines a table in which a column has the id of the parent. It also has the integer column position, and the column of the
-// parent's scope. The field for its id must not have form:"server", because the form sends it.
+// NewLines defines a table in which a column has the id of the parent. That column needs ON DELETE CASCADE, so that a parent with
+// lines can be deleted. The table also has the integer column position, and the column of the parent's scope. The field for its id must
+// not have form:"server", because the form sends it.
 func NewLines[T any](parentColumn string, def Def) *LineTable {
 	return &LineTable{reflect.TypeFor[T](), parentColumn, def}
 }

@@ -97,3 +97,38 @@ func TestWrongDefOrScopeStopsTheProgram(t *testing.T) {
 		wantPanic(t, text, func() { table.New[category](scope, table.Def{Name: "categories", Alias: "c"}) })
 	}
 }
+
+func TestSlipsThatWouldReachAnotherScopeStopTheProgram(t *testing.T) {
+	t.Parallel()
+	perTeam := table.Scope[teamID]{Column: "team_id", Of: teamOf}
+	for text, source := range map[string]table.Source{
+		"needs one ? for the scope's id": {Table: "people", Label: "name", Where: "is_active"},
+		"cannot be IsShared":             {Table: "people", Label: "name", Where: "team_id = ?", IsShared: true},
+		"a Table and a Label":            {Table: "people"},
+		"both Key and KeyColumn":         {Table: "people", Label: "name", KeyColumn: "code"},
+	} {
+		wantPanic(t, text, func() { table.NewChoices[string]("wrong_choices", perTeam, source) })
+	}
+
+	type joined struct {
+		ID     string `json:"id" db:"id" fieldtag:"key,title" form:"server"`
+		NoteID string `json:"note_id" db:"note_id"`
+	}
+	existing := table.Def{
+		Name: "old", Alias: "o", Joins: []string{`LEFT JOIN notes n ON n.id = o.note_id`}, Existing: &table.Existing{Key: table.TextKey},
+	}
+	wantPanic(t, `add "note_id" to References`, func() { table.New[joined](perTeam, existing) })
+	existing.References = table.References{"note_id": table.NewChoices[string]("notes_of_team", perTeam, table.Source{Table: "notes", Label: "title"})}
+	wantPanic(t, "must have none either", func() { table.New[joined](table.Scope[teamID]{}, existing) })
+
+	type line struct {
+		category
+		ParentID string `json:"parent_id" db:"parent_id"`
+	}
+	type parent struct {
+		category
+		Lines []line `json:"lines" db:"-"`
+	}
+	lines := table.Lines{"lines": table.NewLines[line]("parent_id", table.Def{Name: "lines", Alias: "l"})}
+	wantPanic(t, "only the parent of a line sets parent_id", func() { table.New[parent](perTeam, table.Def{Name: "parents", Alias: "p", Lines: lines}) })
+}

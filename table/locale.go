@@ -8,11 +8,11 @@ import (
 // Locale stands for English, and each field may be zero. Give the same one to each Scope, to Prepare and to the Config, and do not
 // change it afterwards.
 type Locale struct {
-	// Language is a BCP 47 tag, such as "de-DE". It decides the order of texts, the marks in numbers, and the separator of an export.
+	// Language is a BCP 47 tag, such as "de-DE". It decides the marks in numbers and the separator of an export, and in Prepare the order of texts.
 	// Forms get their language from web.Config.Language, so return the same tag there.
 	Language string
 	// Translate is as in web.Config. It gets the package's texts, which web.Texts lists, and the labels of fields, tables and imports. If
-	// it has no translation, the package uses its own for German. A placeholder such as {count} is filled afterwards.
+	// it has no translation of a text, the package uses its own for German. A placeholder such as {count} is filled afterwards.
 	Translate func(language, text string) string
 	// Label turns the name of a field or a table, or the value of an enum, into words. By default, on_hold becomes "On hold".
 	Label func(name string) string

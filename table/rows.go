@@ -50,7 +50,7 @@ func (r Rows[T]) Update(ctx context.Context, tx *sql.Tx, id string, change func(
 }
 
 // Set changes the rows that have one of the ids with SQL, and returns their number. Each ? stands for the next of the values, which it
-// neither cleans nor checks. It only refuses to put a row below itself: see Def.Parent.
+// neither cleans nor checks. It only refuses to put a row below itself: see Def.Parent. A file that it removes stays for up to an hour.
 //
 //	productRows.For(r).Set(ctx, tx, selected.IDs, `stock = stock + ?`, 10)
 func (r Rows[T]) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments string, values ...any) (int64, error) {

@@ -48,7 +48,7 @@ func (r run) textOf(row csvfile.Row, f rows.ImportField) string {
 	column := imp.Columns[slices.Index(imp.Fields, f.Name)]
 	switch {
 	case f.Kind == locale.Number:
-		return numberForForm(narrow(cell), column.Numbers.or(imp.Numbers), l.Language)
+		return numberForForm(narrow(cell), column.Numbers.or(imp.Numbers), decimalMarkOf(f, l))
 	case f.Kind == locale.Date:
 		return dateForForm(narrow(cell), column.Dates.or(imp.Dates), r.months)
 	case f.Kind == locale.YesNo:

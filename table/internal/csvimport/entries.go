@@ -90,7 +90,7 @@ func (r run) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 			e.refuse(f.Name, r.say(textShortened))
 		} else if refusals[f.Name] != "" {
 			e.refuse(f.Name, refusals[f.Name])
-		} else if f.Values != nil && e.HasProblem(f.Name) && !slices.Contains(f.Values, entered.Get(f.Name)) {
+		} else if value := entered.Get(f.Name); f.Values != nil && !slices.Contains(f.Values, value) && (value != "" || e.HasProblem(f.Name)) {
 			e.refuse(f.Name, r.say(textOneOf, "{values}", listValues(r.into.Locale, f.Values)))
 		}
 	}

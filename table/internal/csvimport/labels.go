@@ -70,7 +70,7 @@ func (r run) readChoices(ctx context.Context, references []rows.ImportField) (ta
 		return nil, err
 	}
 	defer func() { _ = tx.Rollback() }() // it has written nothing
-	offered, namesakes := targets{}, targets{}
+	offered := targets{}
 	for _, f := range references {
 		choices, err := r.into.Choices(ctx, tx, f.Name, "")
 		if err != nil {
@@ -81,14 +81,9 @@ func (r run) readChoices(ctx context.Context, references []rows.ImportField) (ta
 				choice.Label, choice.Detail = choice.ID, ""
 			}
 			offered.addLabel(labelOf(f.Name, choice.FullLabel()), choice.ID)
-			if choice.Detail != "" {
-				namesakes.addLabel(labelOf(f.Name, choice.Label), choice.ID)
+			if choice.Detail != "" { // the label alone is ambiguous, and not unknown
+				offered.addLabel(labelOf(f.Name, choice.Label), choice.ID)
 			}
-		}
-	}
-	for name, ids := range namesakes {
-		if len(ids) > 1 && offered[name] == nil { // the name alone is ambiguous, and not unknown
-			offered[name] = ids
 		}
 	}
 	return offered, nil

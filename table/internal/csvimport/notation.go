@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/tidy"
 )
 
@@ -92,9 +93,9 @@ func (c *Clues) observeNumber(cell string) {
 	}
 }
 
-// numberForForm rewrites 1,200 from the notation of its column into that of a language's forms. It is 1200 if the comma separates groups,
+// numberForForm rewrites 1,200 from the notation of its column into that of a field's form. It is 1200 if the comma separates groups,
 // and otherwise 1.2 or 1,2. All other numbers mean the same in each language. It also moves the minus of 12,50- to the front.
-func numberForForm(cell string, n Notation, language string) string {
+func numberForForm(cell string, n Notation, decimalMark byte) string {
 	cell = minusLast.ReplaceAllString(cell, "-$1")
 	parts := numberParts.FindStringSubmatch(cell)
 	if parts == nil {
@@ -108,9 +109,17 @@ func numberForForm(cell string, n Notation, language string) string {
 	if unclear[1] != string(n) {
 		number += rest
 	} else if decimals := strings.TrimRight(rest, "0"); decimals != "" {
-		number += string(cmp.Or(form.DecimalMark(language), '.')) + decimals
+		number += string(decimalMark) + decimals
 	}
 	return parts[1] + number + parts[3]
+}
+
+// decimalMarkOf returns the mark with which a form reads three decimals into a field.
+func decimalMarkOf(f rows.ImportField, l *locale.Locale) byte {
+	if f.ReadsPoint {
+		return '.'
+	}
+	return cmp.Or(form.DecimalMark(l.Language), '.')
 }
 
 // The last two groups of each expression are the year and what follows it, such as a time.

@@ -19,7 +19,7 @@ type wording struct {
 
 func (l *List) wordingIn(scope string) wording {
 	into := l.Rows(scope)
-	return wording{into.Locale, into, into.Locale.Say(l.Label)}
+	return wording{into.Locale, into, into.Locale.Own(l.Label)}
 }
 
 // status returns the heading of an import. It stays the same during a state, because screen readers announce each change.

@@ -58,6 +58,9 @@ func New(c Config) (*Locale, error) {
 	if mark := form.DecimalMark(c.Language); mark != 0 { // its data is newer, and a form must read what an export writes
 		l.DecimalMark = string(mark)
 	}
+	if l.GroupMark == l.DecimalMark || strings.TrimSpace(l.GroupMark) == "" { // an ordinary space, as users type it
+		l.GroupMark = " "
+	}
 	return l, nil
 }
 
@@ -74,15 +77,18 @@ func (l *Locale) Say(text string, values ...string) string {
 }
 
 func (l *Locale) translate(text string) string {
-	if l.Translate != nil && text != "" {
-		if own := l.Translate(l.Language, text); own != "" && own != text {
-			return own
-		}
+	if own := l.Own(text); own != text || !l.isGerman {
+		return own
 	}
-	if l.isGerman {
-		return cmp.Or(texts.German[text], text)
+	return cmp.Or(texts.German[text], text)
+}
+
+// Own translates a text of the application, such as a label. The library's German could mean something else by the same word.
+func (l *Locale) Own(text string) string {
+	if l.Translate == nil || text == "" {
+		return text
 	}
-	return text
+	return cmp.Or(l.Translate(l.Language, text), text)
 }
 
 // Plural has the texts for 1 and for any other number, which replaces {count}. A language with more forms needs a translation of the
@@ -110,14 +116,19 @@ func (l *Locale) Count(n int) string {
 	return l.grouped(int64(n))
 }
 
-// grouped has ordinary spaces between the groups, as users type them.
 func (l *Locale) grouped(n int64) string {
-	return strings.Join(strings.Fields(l.printer.Sprintf("%d", n)), " ")
+	digits := strings.Join(strings.FieldsFunc(l.printer.Sprintf("%d", n), isMark), l.GroupMark)
+	if n < 0 {
+		return "-" + digits
+	}
+	return digits
 }
+
+func isMark(r rune) bool { return !unicode.IsDigit(r) }
 
 // LabelOf returns the name of a field or a table, or the value of an enum, for people.
 func (l *Locale) LabelOf(name string) string {
-	return l.translate(l.Label(name))
+	return l.Own(l.Label(name))
 }
 
 var textQuoted = texts.New("“{name}”")
@@ -136,15 +147,20 @@ var textMonths = [12]string{
 	texts.New("July"), texts.New("August"), texts.New("September"), texts.New("October"), texts.New("November"), texts.New("December"),
 }
 
-// MonthNames returns the twelve long names of the months, and then twelve short ones.
+// MonthNames returns the twelve long names of the months, and then twelve short ones. Unless the Config has those, they are the first
+// three letters, or the long name if those letters are another month in English.
 func (l *Locale) MonthNames() []string {
 	names := slices.Clone(l.Months)
 	for _, month := range textMonths[min(len(names), 12):] {
 		names = append(names, l.translate(month))
 	}
-	for _, long := range names[len(names)-12 : 12] {
+	for i, long := range names[len(names)-12 : 12] {
 		letters := []rune(long)
-		names = append(names, string(letters[:min(len(letters), 3)]))
+		short := string(letters[:min(len(letters), 3)])
+		if english := slices.IndexFunc(textMonths[:], func(month string) bool { return strings.EqualFold(month[:3], short) }); english >= 0 && english != i {
+			short = long
+		}
+		names = append(names, short)
 	}
 	return names
 }

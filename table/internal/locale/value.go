@@ -2,6 +2,8 @@ package locale
 
 import (
 	"cmp"
+	"database/sql/driver"
+	"encoding"
 	"encoding/json"
 	"fmt"
 	"net/url"
@@ -48,8 +50,8 @@ var (
 	plainNumber  = regexp.MustCompile(`^-?\d+(?:\.\d+)?$`)
 )
 
-// resolve returns the value of a field, which can be a pointer, or nil if it has none. If the value or its address is a Value or a
-// fmt.Stringer, it also returns that address.
+// resolve returns the value of a field, which can be a pointer, or nil if it has none. If the value or its address has methods, it also
+// returns the address of a copy.
 func resolve(field any) (value reflect.Value, methods any) {
 	value = reflect.Indirect(reflect.ValueOf(field))
 	if !value.IsValid() || reflect.PointerTo(value.Type()).NumMethod() == 0 {
@@ -113,6 +115,14 @@ func (l *Locale) plain(field any) (string, Kind) {
 		return typed.String(), Number
 	case fmt.Stringer:
 		return typed.String(), KindOf(value.Type())
+	case encoding.TextMarshaler: // its UnmarshalText reads the cell of an import
+		if text, err := typed.MarshalText(); err == nil {
+			return string(text), KindOf(value.Type())
+		}
+	case driver.Valuer: // such as sql.NullInt64
+		if stored, err := typed.Value(); err == nil && value.Kind() == reflect.Struct {
+			return l.plain(stored)
+		}
 	}
 	switch {
 	case !value.IsValid():
@@ -132,8 +142,12 @@ func (l *Locale) plain(field any) (string, Kind) {
 // Display writes a field for people: 12,345, $1,234.50, Mar 4, 2026. A nil pointer is "".
 func (l *Locale) Display(field any) string {
 	_, methods := resolve(field)
-	if value, ok := methods.(Value); ok {
-		return value.Display()
+	switch typed := methods.(type) {
+	case Value:
+		return typed.Display()
+	case *time.Time, *json.Number: // Cell writes these better than their method String
+	case fmt.Stringer:
+		return typed.String()
 	}
 	text, kind := l.Cell(field)
 	if kind != Number || len(text) == 4 { // it may be a year or the number of a room

@@ -3,6 +3,7 @@ package rows
 import (
 	"cmp"
 	"database/sql"
+	"database/sql/driver"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -40,6 +41,9 @@ func columnsOf(row reflect.Type) ([]column, error) {
 	}
 	var columns []column
 	for _, field := range reflect.VisibleFields(row) {
+		if field.Anonymous && field.Type.Kind() == reflect.Pointer && field.Tag.Get("db") != "-" {
+			return nil, fmt.Errorf("the struct embeds the pointer %s, which is nil in a new row: embed the struct itself", field.Type)
+		}
 		if !field.IsExported() || field.Anonymous || field.Tag.Get("db") == "-" {
 			continue
 		}
@@ -135,14 +139,18 @@ func (c column) in(row any) reflect.Value {
 func (c column) argument(row any) any {
 	field := c.in(row)
 	switch {
-	case c.is("null") && field.IsZero():
+	case (c.is("null") || c.keyType != 0) && field.IsZero():
 		return nil
 	case c.keyType != 0:
 		key, _ := c.keyType.Stored(field.String()) // checkReferences has found its row
 		return key
 	case c.is("utc") && !field.IsZero():
 		return field.String() + utcOffset
-	case c.isText:
+	}
+	if valuer, ok := field.Addr().Interface().(driver.Valuer); ok {
+		return valuer
+	}
+	if c.isText {
 		return field.String()
 	}
 	return field.Interface()

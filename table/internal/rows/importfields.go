@@ -24,6 +24,7 @@ type ImportField struct {
 	IsExported, IsRequired        bool
 	IsReference, RefersToOwnTable bool
 	HasKeys                       bool // see WithKeys
+	ReadsPoint                    bool // a point begins its decimals in each language
 	IsFloat                       bool // it holds no exact digits
 
 	shown   reflect.Type      // of the field itself, or of the one with the label of its reference
@@ -49,7 +50,7 @@ func (im *Importer) Fields() []ImportField {
 			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.rows.def.Name, im.labelColumn(c)
 		}
 		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.labelOf(shown), shown.valueType(), shown.is("export"), im.titlePart(c)
-		f.EnglishLabel = im.rows.englishLabelOf(shown)
+		f.EnglishLabel, f.ReadsPoint = im.rows.englishLabelOf(shown), c.field.Tag.Get("number") == "point"
 		f.Kind, f.IsFloat = locale.KindOf(f.shown), reflect.Zero(f.shown).CanFloat()
 		if f.IsExported {
 			empty.Set(f.Name, "")

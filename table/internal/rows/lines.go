@@ -29,6 +29,9 @@ func (t *Table) findLines() error {
 		if i < 0 {
 			return fmt.Errorf("the Def has the lines %q, but no field of the type %s has that name in JSON", name, slice)
 		}
+		if len(def.Lines) > 0 {
+			return fmt.Errorf("its lines in %s have Lines of their own, which no form can edit", def.Name)
+		}
 		table, err := New(def, t.scopeColumn, t.locale)
 		if err != nil {
 			return fmt.Errorf("its lines in %s: %w", def.Name, err)
@@ -59,9 +62,10 @@ func (r *Rows) linesOf(ctx context.Context, db statement.Querier, parentID strin
 	return into.Elem(), err
 }
 
-func (r *Rows) saveLines(ctx context.Context, tx *sql.Tx, id string, row any) error {
+// saveLines stores the lines of the row with an id. A new row has none that would have to be deleted.
+func (r *Rows) saveLines(ctx context.Context, tx *sql.Tx, id string, row any, isNew bool) error {
 	for _, field := range r.lines {
-		if lines := field.in(row); !lines.IsNil() {
+		if lines := field.in(row); lines.Len() > 0 || !isNew {
 			if err := field.table.In(r.scope).replaceLines(ctx, tx, id, field.name, lines); err != nil {
 				return err
 			}
@@ -130,7 +134,7 @@ func withFieldsBelow(prefix string, err error) error {
 func (t *Table) cleanLines(stored, row any) {
 	for _, field := range t.lines {
 		before, after := field.in(stored), field.in(row)
-		if after.IsNil() && !before.IsNil() { // an edit has removed all lines
+		if after.IsNil() && !before.IsNil() { // so the slice of an unchanged row without lines equals the stored one
 			after.Set(reflect.MakeSlice(after.Type(), 0, 0))
 		}
 		known := field.table.byID(before)

@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -33,6 +34,7 @@ func (r *Rows) Select() *Query {
 func (q *Query) Where(condition string, values []any) *Query {
 	narrowed := *q
 	narrowed.sql.Where(condition, values...)
+	narrowed.sql.Err = cmp.Or(q.sql.Err, statement.CheckMarks(condition, len(values)))
 	return &narrowed
 }
 

@@ -37,11 +37,10 @@ func (r *Rows) lacksScope() bool {
 // selection selects all columns of these rows.
 func (r *Rows) selection() statement.Query {
 	q := statement.Query{Select: r.selected, From: r.aliased() + " " + r.def.Joins, ID: r.id.sql(r.def.Alias)}
-	if r.scopeColumn != "" {
-		q.Where(r.def.Alias+"."+statement.Quote(r.scopeColumn)+" = ?", r.scope)
-	}
 	if r.lacksScope() {
 		q.Where("FALSE")
+	} else if r.scopeColumn != "" {
+		q.Where(r.def.Alias+"."+statement.Quote(r.scopeColumn)+" = ?", r.scope)
 	}
 	return q
 }

@@ -124,11 +124,13 @@ func (t *Table) checkInput(c column, lookups string) error {
 	switch {
 	case c.isWritten() && strings.EqualFold(c.db, t.scopeColumn):
 		return fmt.Errorf("needs the fieldtag read, because only the scope sets %s", t.scopeColumn)
+	case c.isWritten() && t.def.ParentColumn != "" && (strings.EqualFold(c.db, t.def.ParentColumn) || strings.EqualFold(c.db, "position")):
+		return fmt.Errorf("needs the fieldtag read, because only the parent of a line sets %s", c.db)
 	case c.name == "-" || c.field.Tag.Get("form") == "server" || t.def.ParentColumn != "" && c.db == "id":
 		return nil
 	case !c.isWritten():
 		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
-	case !hasChoices && c.isText && !c.isLoose && c.isComparedWithID(lookups):
+	case !hasChoices && c.isText && (!c.isLoose || t.scopeColumn != "") && c.isComparedWithID(lookups):
 		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.name)
 	case hasIgnoredUnmarshalForm(c.valueType()):
 		return fmt.Errorf("is a %s, whose UnmarshalForm a form calls only if the type also has UnmarshalText or UnmarshalJSON", c.valueType())
@@ -156,6 +158,11 @@ func (t *Table) checkDef() error {
 	for _, name := range slices.Concat(slices.Sorted(maps.Keys(t.def.Enums)), slices.Sorted(maps.Keys(t.def.References))) {
 		if c, ok := t.column(name); !ok || !c.isText {
 			return fmt.Errorf("the Def has %q, but no string field has that name in JSON", name)
+		}
+	}
+	for name, source := range t.def.References {
+		if source.InScope != "" && t.scopeColumn == "" {
+			return fmt.Errorf("its rows have no scope, so the choices for %q must have none either", name)
 		}
 	}
 	return t.checkExisting()
@@ -199,7 +206,7 @@ func (t *Table) aliased() string {
 
 // labelOf returns the name of a column for people.
 func (t *Table) labelOf(c column) string {
-	return t.locale.Say(t.englishLabelOf(c))
+	return t.locale.Own(t.englishLabelOf(c))
 }
 
 // englishLabelOf is labelOf without its translation.

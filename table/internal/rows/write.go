@@ -27,7 +27,7 @@ func (r *Rows) Insert(ctx context.Context, tx *sql.Tx, row any) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	return id, r.saveLines(ctx, tx, id, row)
+	return id, r.saveLines(ctx, tx, id, row, true)
 }
 
 // insert stores the columns of a row, and more cells.
@@ -67,7 +67,7 @@ func (r *Rows) Update(ctx context.Context, tx *sql.Tx, id string, row any, chang
 	if err := r.update(ctx, tx, stored, row); err != nil {
 		return err
 	}
-	return r.saveLines(ctx, tx, r.idOf(stored), row)
+	return r.saveLines(ctx, tx, r.idOf(stored), row, false)
 }
 
 // update stores the columns in which a row differs from the stored one, and more cells.
@@ -128,8 +128,8 @@ func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns
 
 // Set changes rows with the application's SQL, and returns their number.
 func (r *Rows) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments string, values []any) (int64, error) {
-	if marks := strings.Count(assignments, "?"); marks < len(values) {
-		return 0, fmt.Errorf("set %s: it has %d ? for %d values", assignments, marks, len(values))
+	if err := statement.CheckMarks(assignments, len(values)); err != nil {
+		return 0, fmt.Errorf("change rows of %s: %w", r.def.Name, err)
 	}
 	q := r.among(ids...)
 	bound := q.Bind(assignments, values...)

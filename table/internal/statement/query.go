@@ -3,6 +3,8 @@ package statement
 
 import (
 	"cmp"
+	"fmt"
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +18,7 @@ type Query struct {
 	Order  string // the whole clause with a space before it, or ""
 	ID     string // the SQL of a row's id
 	Args   []any
+	Err    error // is a mistake in a condition, which running the query returns
 
 	conditions []string
 }
@@ -53,11 +56,61 @@ func (q *Query) Condition() string {
 // Bind adds values to the parameters, and returns SQL in which each ? has become the number of one.
 func (q *Query) Bind(text string, values ...any) string {
 	q.Args = slices.Clip(q.Args)
-	for _, value := range values {
-		q.Args = append(q.Args, value)
-		text = strings.Replace(text, "?", "$"+strconv.Itoa(len(q.Args)), 1)
+	if len(values) == 0 {
+		return text
 	}
-	return text
+	var bound strings.Builder
+	done := 0
+	for at := range parametersIn(text) {
+		if text[at] == '?' && len(values) > 0 {
+			q.Args, values = append(q.Args, values[0]), values[1:]
+			bound.WriteString(text[done:at] + "$" + strconv.Itoa(len(q.Args)))
+			done = at + 1
+		}
+	}
+	return bound.String() + text[done:]
+}
+
+// CheckMarks returns an error unless an application's SQL has one ? for each of its values. SQLite would give a further ?, or a $1, the
+// value of another parameter, such as the id of a row.
+func CheckMarks(text string, values int) error {
+	marks := 0
+	for at := range parametersIn(text) {
+		if text[at] == '$' {
+			return fmt.Errorf("%q has a numbered parameter: write ? for each value", text)
+		}
+		marks++
+	}
+	if marks != values {
+		return fmt.Errorf("%q has %d ? for %d values; for PostgreSQL's operator ?, call jsonb_exists", text, marks, values)
+	}
+	return nil
+}
+
+// parametersIn yields the position of each ? and of each $ before a digit, outside of texts, quoted names and comments.
+func parametersIn(text string) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for at := 0; at < len(text); at++ {
+			var start, end string
+			switch rest := text[at:]; {
+			case rest[0] == '?', rest[0] == '$' && len(rest) > 1 && '0' <= rest[1] && rest[1] <= '9':
+				if !yield(at) {
+					return
+				}
+				continue
+			case rest[0] == '\'' || rest[0] == '"':
+				start, end = rest[:1], rest[:1]
+			case strings.HasPrefix(rest, "--"):
+				start, end = "--", "\n"
+			case strings.HasPrefix(rest, "/*"):
+				start, end = "/*", "*/"
+			default:
+				continue
+			}
+			skipped, _, _ := strings.Cut(text[at+len(start):], end)
+			at += len(start) + len(skipped) + len(end) - 1
+		}
+	}
 }
 
 // BindList is Bind for a list in parentheses.

@@ -19,6 +19,9 @@ func Limit(count, offset int) string {
 
 // Each calls scan for each row. The limit is a result of Limit, or "".
 func (q Query) Each(ctx context.Context, db Querier, limit string, scan func(*sql.Rows) error) error {
+	if q.Err != nil {
+		return q.Err
+	}
 	return Each(ctx, db, "SELECT "+q.Select+" FROM "+q.From+" WHERE "+q.Condition()+q.Order+limit, q.Args, scan)
 }
 

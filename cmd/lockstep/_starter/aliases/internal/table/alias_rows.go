@@ -3,9 +3,12 @@ package table
 // alias_def.go says what this file is for, and when you can delete it.
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"net/http"
+	"reflect"
+	"strings"
 
 	library "github.com/lockstep-go/lockstep/table"
 )
@@ -75,9 +78,22 @@ func (r Rows[T]) Insert(ctx context.Context, tx *sql.Tx, row T) (string, error) 
 // Update stores a row that Lock has returned. It writes and checks only the columns that have changed.
 func (r Rows[T]) Update(ctx context.Context, tx *sql.Tx, row T) error {
 	return r.table.In(r.scope).Update(ctx, tx, r.idOf(row), func(stored *T) error {
+		r.keepMissingLines(stored, &row)
 		*stored = row
 		return nil
 	})
+}
+
+// keepMissingLines gives the stored lines to a row of Select or List, whose slices are nil. The library would delete them.
+func (r Rows[T]) keepMissingLines(stored, row *T) {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[T]()) {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		if _, isLines := r.def.Lines[cmp.Or(name, field.Name)]; isLines && field.Type.Kind() == reflect.Slice {
+			if lines := reflect.ValueOf(row).Elem().FieldByIndex(field.Index); lines.IsNil() {
+				lines.Set(reflect.ValueOf(stored).Elem().FieldByIndex(field.Index))
+			}
+		}
+	}
 }
 
 // Set changes the rows that have one of the ids, and returns their number.
