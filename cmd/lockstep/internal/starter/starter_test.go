@@ -87,7 +87,7 @@ func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(co
 // revisions has the digest of each revision of the starter, from 1.
 var revisions = []string{
 	"f72e9da8e27d", "9dd403a0bad6", "5693d008f954", "b0bd11bba323", "957f7b537113", "01e69f343b20", "17683700330f", "5dc849c04da6",
-	"eee4006f7f2c", "d53d0b9a7eb1",
+	"eee4006f7f2c", "5dde609b452c",
 }
 
 func TestChangedStarterHasANewRevision(t *testing.T) {
@@ -109,7 +109,7 @@ func TestChangedTeamsHaveANewRevision(t *testing.T) {
 }
 
 // aliasesRevisions has the digest of each revision of the aliases, from 1.
-var aliasesRevisions = []string{"53037605e829"}
+var aliasesRevisions = []string{"0014851b0a1e"}
 
 func TestChangedAliasesHaveANewRevision(t *testing.T) {
 	today := loadSet(t).Aliases

@@ -1,6 +1,7 @@
 package update
 
 import (
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -140,4 +141,16 @@ func TestUpdateNamesAndSavesEachEditOfTheEngine(t *testing.T) {
 			t.Errorf("the saved edits lack %q:\n%s", edit, saved)
 		}
 	}
+}
+
+func TestUpdateNamesOnlyTheEditedSettingsThatTheLibraryNeedsToo(t *testing.T) {
+	const follows = "package app\n\nvar q = query.RuleReads(\"memberships\"%s).Key(\"memberships\", \"team_id\")\n"
+	old := engineOf06()
+	old.Files["app.go"], old.Files["team.go"] = []byte("package app\n"), fmt.Appendf(nil, follows, "")
+	p := newProjectWithEngine(t, old, texts{"app.go": "package app\n\nvar c = Config{Translate: translate}\n"})
+	if out := p.update(withoutEngine(), "--dry-run", "Your web.Config has a Translate"); strings.Contains(out, "forMembers") {
+		t.Errorf("the output is:\n%s", out)
+	}
+	p.write(texts{"team.go": fmt.Sprintf(follows, `, "plans"`)})
+	p.update(withoutEngine(), "--dry-run", "Your forMembers follows further tables")
 }

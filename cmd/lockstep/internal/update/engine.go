@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,8 +25,24 @@ var (
 	engineFiles   = []string{"csvimport.go", "csvimport.templ", "csvimport_routes.go", "csvimport_texts.go", "team_csvimport.go"}
 
 	// usedByEngine are the files outside of the engine that it calls, and package table does not.
-	usedByEngine = []string{"internal/ui/notation.go", "internal/value/format.go", "internal/value/text.go", "internal/value/unformat.go"}
+	usedByEngine = []string{
+		"internal/ui/file.templ", "internal/ui/notation.go", "internal/ui/pager.templ", "internal/ui/position.go", "internal/ui/record.templ",
+		"internal/value/format.go", "internal/value/text.go", "internal/value/unformat.go",
+	}
 )
+
+// settings are the edits of other files that package table needs in a second place. A file has one if it differs from the starter's in
+// what a pattern matches.
+var settings = []struct {
+	file    string
+	pattern *regexp.Regexp
+	advice  string
+}{
+	{"app.go", regexp.MustCompile(`\bTranslate:`),
+		"Your web.Config has a Translate. Set it in internal/value/locale.go too, or lists and imports use the library's words."},
+	{"team.go", regexp.MustCompile(`RuleReads\(.*?\)`),
+		"Your forMembers follows further tables. Add them to RuleReads of perTeam too, or the pages of new resources do not follow them."},
+}
 
 // hasEngine reports whether the files of a main starter have a copy of the engine.
 func hasEngine(files map[string][]byte) bool { return files[tableFolder+"/search.go"] != nil }
@@ -59,6 +76,7 @@ type engineReport struct {
 	dropped []string // edited files that are removed or replaced
 	limited []string // edited files that stay
 	own     []string // the developer's files in the folders of the engine
+	advice  []string // of settings
 	edits   []byte   // the content of editsFile
 }
 
@@ -72,6 +90,12 @@ func (pl planner) reportEngine(changes []change) engineReport {
 	}
 	if !hasEngine(pl.old) {
 		return r
+	}
+	for _, s := range settings {
+		own, err := os.ReadFile(pl.app.path(s.file))
+		if err == nil && pl.old[s.file] != nil && !slices.EqualFunc(s.pattern.FindAll(own, -1), s.pattern.FindAll(pl.old[s.file], -1), bytes.Equal) {
+			r.advice = append(r.advice, s.advice)
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(pl.tracked)) {
 		stays := pl.next[name] != nil && (path.Dir(name) == tableFolder || slices.Contains(usedByEngine, name))
@@ -100,6 +124,7 @@ func (r engineReport) String() string {
 	list(r.limited, "These files keep your edits, but package table does not use them. So the edits do not reach the rows, titles,\n"+
 		"search, pages and import of a table with a Def, nor the export of a new resource:")
 	list(r.own, "These files of yours stay in the folders of the engine. Move or delete those that need its removed files:")
+	list(r.advice, "Package table does not see these settings of yours:")
 	if b.Len() == 0 {
 		return ""
 	}

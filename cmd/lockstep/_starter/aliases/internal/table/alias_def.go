@@ -1,7 +1,7 @@
 package table
 
 // The files alias_*.go keep the resources of Lockstep 0.6 running on the package table of the library. When no code has a Def of this
-// package or uses their other names, delete them together with the files *_aliases.go of the main folder.
+// package or uses their other names, delete them together with csvimport_aliases.go and team_csvimport_aliases.go.
 
 import (
 	"cmp"
@@ -135,7 +135,7 @@ func (l *layout[T]) CSV(name string) CSV[T] {
 	exported := slices.DeleteFunc(columnsOf[T](), func(c column) bool { return !c.is("export") })
 	file := CSV[T]{Name: name}
 	for _, c := range exported {
-		file.Head = append(file.Head, cmp.Or(c.Tag.Get("label"), ui.LabelOf(c.name())))
+		file.Head = append(file.Head, translated(cmp.Or(c.Tag.Get("label"), ui.LabelOf(c.name()))))
 	}
 	file.Cells = func(row T) []any {
 		cells := make([]any, len(exported))
@@ -148,6 +148,14 @@ func (l *layout[T]) CSV(name string) CSV[T] {
 		return cells
 	}
 	return file
+}
+
+// translated returns a label as the library's import has it, which then recognizes the file as an export.
+func translated(label string) string {
+	if value.Locale.Translate == nil {
+		return label
+	}
+	return cmp.Or(value.Locale.Translate(value.Locale.Language, label), label)
 }
 
 // isScanner reports whether a type scans itself, as a date does, which is a string only in Go.

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	library "github.com/lockstep-go/lockstep/table"
+
 	"example.com/myapp/internal/ui"
 	"example.com/myapp/internal/value"
 )
@@ -105,9 +107,17 @@ func cellText(cell any) string {
 	return text
 }
 
-// isTextCell reports whether a cell is of any string type, unless it is a date that a spreadsheet should convert.
+// isTextCell reports whether a cell is a Value that wants to be a text, or of any string type but a date that a spreadsheet should convert.
 func isTextCell(cell any) bool {
-	if reflect.Indirect(reflect.ValueOf(cell)).Kind() != reflect.String {
+	field := reflect.Indirect(reflect.ValueOf(cell))
+	if field.IsValid() {
+		if own, ok := reflect.New(field.Type()).Interface().(library.Value); ok {
+			if _, kind := own.Cell(); kind == library.TextCell {
+				return true
+			}
+		}
+	}
+	if field.Kind() != reflect.String {
 		return false
 	}
 	date, isDate := cell.(interface{ IsMalformed() bool })

@@ -1,6 +1,6 @@
 // Package table keeps the resources running that Lockstep 0.5 and 0.6 have generated. New code imports
-// github.com/lockstep-go/lockstep/table. When nothing imports this package, delete its folder, and the files *_aliases.go of the main
-// folder if there are any. "lockstep update" does not bring them back.
+// github.com/lockstep-go/lockstep/table. When nothing imports this package, delete its folder, and csvimport_aliases.go and
+// team_csvimport_aliases.go if you have them. "lockstep update" does not bring them back.
 //
 // Most files serve code that writes its own SQL:
 //

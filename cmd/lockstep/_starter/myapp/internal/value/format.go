@@ -74,11 +74,14 @@ func Plain(column any) string {
 		return "No"
 	case float64:
 		return withDecimalMark(strconv.FormatFloat(v, 'f', -1, 64))
-	case Money:
-		return withDecimalMark(v.shown())
-	case Decimal:
-		return withDecimalMark(string(v))
 	default:
+		if value, ok := pointerTo(v).(table.Value); ok {
+			text, kind := value.Cell()
+			if kind == table.NumberCell {
+				return withDecimalMark(text)
+			}
+			return text
+		}
 		if named, ok := column.(fmt.Stringer); ok {
 			return named.String()
 		}
