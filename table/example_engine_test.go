@@ -96,7 +96,7 @@ func openGarden(ctx context.Context, address string, store files.Store) (*garden
 	if err := errors.Join(table.Prepare(ctx, db.DB, nil), table.CreateTables(ctx, db.DB)); err != nil {
 		return nil, err
 	}
-	if _, err := db.DB.ExecContext(ctx, createPlants); err != nil { // your migrations
+	if _, err := db.ExecContext(ctx, createPlants); err != nil { // your migrations
 		return nil, err
 	}
 
@@ -231,7 +231,7 @@ func ExampleNewEngine() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer func() { _ = errors.Join(g.rt.Close(), g.db.Store.Close(), g.db.DB.Close()) }()
+	defer func() { _ = errors.Join(g.rt.Close(), g.db.Close()) }()
 
 	for _, name := range []string{"  Rose ", "Rosé wine grape", "Fern"} {
 		add := httptest.NewRequest("POST", "/plants", strings.NewReader(url.Values{"name": {name}, "height": {"1,200"}}.Encode()))

@@ -20,7 +20,7 @@ func TestProgramOfTheExampleIsLiveAndImports(t *testing.T) {
 	ended := make(chan error)
 	go func() { ended <- g.rt.Run(t.Context()) }()
 	t.Cleanup(func() {
-		if err := errors.Join(<-ended, g.rt.Close(), g.db.Store.Close(), g.db.DB.Close()); err != nil {
+		if err := errors.Join(<-ended, g.rt.Close(), g.db.Close()); err != nil {
 			t.Error(err)
 		}
 	})

@@ -63,7 +63,7 @@ func (s ListState[S]) Ref(id string) RowRef[S] {
 
 func (s ListState[S]) scopeID() string { return string(s.Scope) }
 
-func (s ListState[S]) listState() ListState[S] { return s }
+func (s ListState[S]) listState() ListState[S] { return s } //nolint:unused // NewList calls it through Filter
 
 // Filter is a [ListState], or a struct that embeds one beside your own filters. It is the parameter of a live query, so JSON must
 // preserve it.
