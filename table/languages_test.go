@@ -142,6 +142,17 @@ func TestTranslatedImportAcceptsTheEnglishHeads(t *testing.T) {
 	})
 }
 
+func TestLabelOfAFieldWinsOverTheEnglishNameOfAnother(t *testing.T) {
+	withShop(t, func(t *testing.T, shop shop) {
+		crossed := &table.Locale{Language: "de", Translate: func(_, text string) string {
+			return map[string]string{"Price": "Stock", "Stock": "Bestand"}[text]
+		}}
+		s := defineShop(shop.database, crossed).serve(t)
+		confirmCSV(uploadCSV(s.ada, acme+"/items", "Name;Bestand;Stock;Status\nSencha;3;5;draft\n"))
+		want(t, "items", s.count(`items WHERE price = 500 AND stock = 3`), 1)
+	})
+}
+
 // inCyrillic replaces each letter of a text apart from its placeholders. So a Latin word on a page has not passed Translate, even if it
 // fills the placeholder of a text that has.
 func inCyrillic(_, text string) string {

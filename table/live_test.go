@@ -153,3 +153,19 @@ func TestChoicesOfferTheRowsOfTheirScopeWithAnExactMatchFirst(t *testing.T) {
 		}
 	}, idle)
 }
+
+func TestListFollowsTheReferenceOfALineThatItsExpressionNames(t *testing.T) {
+	t.Parallel()
+	type named struct {
+		ID    string     `json:"id" db:"id" form:"server"`
+		First string     `json:"first" db:"SELECT min(c.name) FROM bill_lines l JOIN categories c ON c.id = l.category_id WHERE l.bill_id = b.id" fieldtag:"title" form:"server"`
+		Lines []billLine `json:"lines" db:"-"`
+	}
+	s := defineShop(database{}, nil)
+	lines := table.NewLines[billLine]("bill_id", table.Def{
+		Name: "bill_lines", Alias: "l", Joins: []string{"LEFT JOIN categories c ON c.id = l.category_id"},
+		References: table.References{"category_id": s.choices["category"]},
+	})
+	bills := table.New[named](s.perTeam, table.Def{Name: "bills", Alias: "b", Lines: table.Lines{"lines": lines}})
+	wantPart(t, "tables", followed(table.NewList("a", bills, bills.List)), "categories")
+}

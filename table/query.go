@@ -20,8 +20,8 @@ type Query[T any] struct {
 	query *rows.Query // is never changed, so copies can share it
 }
 
-// Where adds a condition, which names the table by its Alias. Each ? in it stands for the next of the values. If their
-// numbers differ, reading the query fails.
+// Where adds a condition, which names the table by its Alias. Each ? in it stands for the next of the values. If a
+// value is missing or left over, reading the query fails.
 func (q *Query[T]) Where(condition string, values ...any) {
 	q.query = q.query.Where(condition, values)
 }

@@ -25,13 +25,15 @@ func (r reads) add(more map[string]string) {
 func (d Def) listReads(row reflect.Type, scopeColumn string) reads {
 	all := reads{d.Name: scopeColumn}
 	all.add(d.Reads)
-	for choices := range maps.Values(d.References) {
+	references := slices.Collect(maps.Values(d.References))
+	for lines := range maps.Values(d.Lines) {
+		all.add(reads{lines.def.Name: scopeColumn})
+		references = slices.AppendSeq(references, maps.Values(lines.def.References))
+	}
+	for _, choices := range references {
 		if c := choices.untyped(); d.mentions(row, c.source.Table) {
 			all.add(c.reads)
 		}
-	}
-	for lines := range maps.Values(d.Lines) {
-		all.add(reads{lines.def.Name: scopeColumn})
 	}
 	return all
 }

@@ -109,29 +109,42 @@ func (h heads) isExported(head string, spell func(string) string) bool {
 	return slices.ContainsFunc(h.exported, func(name string) bool { return spell(name) == spell(head) })
 }
 
-func isNamed(f rows.ImportField, head string, spell func(string) string) bool {
-	head = spell(head)
-	return head != "" && slices.ContainsFunc([]string{f.Label, f.EnglishLabel, f.Name, f.Column}, func(name string) bool { return spell(name) == head })
+// namesOf returns the names of a field: its label, and those that count only for a head which is no field's label.
+func namesOf(f rows.ImportField) [2][]string {
+	return [2][]string{{f.Label}, {f.EnglishLabel, f.Name, f.Column}}
 }
 
-// match returns the field of each column, or "". If two columns fit a field equally well, neither gets it, and the user chooses.
+func isAmong(names []string, head string, spell func(string) string) bool {
+	head = spell(head)
+	return head != "" && slices.ContainsFunc(names, func(name string) bool { return spell(name) == head })
+}
+
+func isNamed(f rows.ImportField, head string, spell func(string) string) bool {
+	names := namesOf(f)
+	return isAmong(names[0], head, spell) || isAmong(names[1], head, spell)
+}
+
+// match returns the field of each column, or "". If two columns fit a field equally well, neither gets it, and the user chooses. Labels go
+// first, because the German label Note of one field can be the English name of another.
 func (h heads) match(columns []Column) []string {
 	matched := make([]string, len(columns))
 	isSettled := make([]bool, len(columns))
 	open := slices.Clone(h.fields)
 	for _, spell := range spellings {
-		open = slices.DeleteFunc(open, func(f rows.ImportField) bool {
-			var fitting []int
-			for i, column := range columns {
-				if !isSettled[i] && isNamed(f, column.Head, spell) {
-					fitting, isSettled[i] = append(fitting, i), true
+		for rank := range 2 {
+			open = slices.DeleteFunc(open, func(f rows.ImportField) bool {
+				var fitting []int
+				for i, column := range columns {
+					if !isSettled[i] && isAmong(namesOf(f)[rank], column.Head, spell) {
+						fitting, isSettled[i] = append(fitting, i), true
+					}
 				}
-			}
-			if len(fitting) == 1 {
-				matched[fitting[0]] = f.Name
-			}
-			return len(fitting) > 0
-		})
+				if len(fitting) == 1 {
+					matched[fitting[0]] = f.Name
+				}
+				return len(fitting) > 0
+			})
+		}
 		for i, column := range columns { // a computed column such as "Price (gross)" must not fill the field Price
 			isSettled[i] = isSettled[i] || h.isExported(column.Head, spell)
 		}

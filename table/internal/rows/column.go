@@ -96,7 +96,8 @@ func (c column) checkTags(others []column) error {
 // isComparedWithID reports whether SQL has a condition like c.id = p.category_id, in either order.
 func (c column) isComparedWithID(lookups string) bool {
 	const equals = `\s*=\s*(?:\w+\.)?`
-	condition := regexp.MustCompile(`(?i)\b(?:id` + equals + c.db + `|` + c.db + equals + `id)\b`)
+	name := regexp.QuoteMeta(c.db)
+	condition := regexp.MustCompile(`(?i)\b(?:id` + equals + name + `|` + name + equals + `id)\b`)
 	return condition.MatchString(strings.ReplaceAll(lookups, `"`, ""))
 }
 

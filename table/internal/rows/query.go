@@ -1,7 +1,6 @@
 package rows
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -34,7 +33,7 @@ func (r *Rows) Select() *Query {
 func (q *Query) Where(condition string, values []any) *Query {
 	narrowed := *q
 	narrowed.sql.Where(condition, values...)
-	narrowed.sql.Err = cmp.Or(q.sql.Err, statement.CheckMarks(condition, len(values)))
+	narrowed.sql.Faults = append(slices.Clip(q.sql.Faults), statement.CheckMarks(condition, len(values)))
 	return &narrowed
 }
 

@@ -36,7 +36,8 @@ func (r *Rows) lacksScope() bool {
 
 // selection selects all columns of these rows.
 func (r *Rows) selection() statement.Query {
-	q := statement.Query{Select: r.selected, From: r.aliased() + " " + r.def.Joins, ID: r.id.sql(r.def.Alias)}
+	from := r.aliased() + " " + r.def.Joins + "\n" // a comment after the last join must not swallow the conditions
+	q := statement.Query{Select: r.selected, From: from, ID: r.id.sql(r.def.Alias)}
 	if r.lacksScope() {
 		q.Where("FALSE")
 	} else if r.scopeColumn != "" {

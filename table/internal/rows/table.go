@@ -161,7 +161,7 @@ func (t *Table) checkDef() error {
 		}
 	}
 	for name, source := range t.def.References {
-		if source.InScope != "" && t.scopeColumn == "" {
+		if source.NeedsScope && t.scopeColumn == "" {
 			return fmt.Errorf("its rows have no scope, so the choices for %q must have none either", name)
 		}
 	}

@@ -128,7 +128,7 @@ func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns
 
 // Set changes rows with the application's SQL, and returns their number.
 func (r *Rows) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments string, values []any) (int64, error) {
-	if err := statement.CheckMarks(assignments, len(values)); err != nil {
+	if err := statement.FirstFault(ctx, tx, statement.CheckMarks(assignments, len(values))); err != nil {
 		return 0, fmt.Errorf("change rows of %s: %w", r.def.Name, err)
 	}
 	q := r.among(ids...)

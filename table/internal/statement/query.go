@@ -3,6 +3,8 @@ package statement
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"slices"
@@ -18,14 +20,14 @@ type Query struct {
 	Order  string // the whole clause with a space before it, or ""
 	ID     string // the SQL of a row's id
 	Args   []any
-	Err    error // is a mistake in a condition, which running the query returns
+	Faults []error // are results of CheckMarks, which running the query returns
 
 	conditions []string
 }
 
 // Where adds a condition. Each ? in it stands for the next of the values.
 func (q *Query) Where(condition string, values ...any) {
-	q.conditions = append(slices.Clip(q.conditions), "("+q.Bind(condition, values...)+")")
+	q.conditions = append(slices.Clip(q.conditions), "("+q.Bind(condition, values...)+"\n)") // a comment ends with its line
 }
 
 // WhereAny requires one of the conditions that a function adds to the query that it gets.
@@ -81,8 +83,29 @@ func CheckMarks(text string, values int) error {
 		}
 		marks++
 	}
-	if marks != values {
-		return fmt.Errorf("%q has %d ? for %d values; for PostgreSQL's operator ?, call jsonb_exists", text, marks, values)
+	switch {
+	case marks < values:
+		return fmt.Errorf("%q has %d ? for %d values", text, marks, values)
+	case marks > values:
+		return fmt.Errorf("%q has %d ? for %d values: %w", text, marks, values, errSurplusMark)
+	}
+	return nil
+}
+
+var errSurplusMark = errors.New("a value is missing")
+
+// FirstFault returns the first result of CheckMarks that matters to a database. PostgreSQL has operators such as ?, and refuses any other
+// surplus mark itself.
+func FirstFault(ctx context.Context, db Querier, faults ...error) error {
+	for _, fault := range faults {
+		if errors.Is(fault, errSurplusMark) {
+			if isPostgres, _ := IsPostgres(ctx, db); isPostgres { // without an answer, the fault is the better error
+				continue
+			}
+		}
+		if fault != nil {
+			return fault
+		}
 	}
 	return nil
 }

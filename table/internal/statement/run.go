@@ -19,8 +19,8 @@ func Limit(count, offset int) string {
 
 // Each calls scan for each row. The limit is a result of Limit, or "".
 func (q Query) Each(ctx context.Context, db Querier, limit string, scan func(*sql.Rows) error) error {
-	if q.Err != nil {
-		return q.Err
+	if err := FirstFault(ctx, db, q.Faults...); err != nil {
+		return err
 	}
 	return Each(ctx, db, "SELECT "+q.Select+" FROM "+q.From+" WHERE "+q.Condition()+q.Order+limit, q.Args, scan)
 }

@@ -22,10 +22,11 @@ func TestTablesCleanTextsAsPackageValueDoes(t *testing.T) {
 	characters := []rune("ae \t\r\n\v\f\x00\u0085\u00A0\u00AD\u0301\u200B\u200D\u200E\u2028\u2029\u2060\u2800\u3000\u3164\uFE0F\uFEFF❤\U000E0067")
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
-		text := ""
-		for range random.IntN(7) {
-			text += string(characters[random.IntN(len(characters))])
+		drawn := make([]rune, random.IntN(7))
+		for i := range drawn {
+			drawn[i] = characters[random.IntN(len(characters))]
 		}
+		text := string(drawn)
 		cleaned := row{Line: text, Lines: text}
 		must(t, rows.Clean(nil, &cleaned))
 		if expected := (row{Line: value.Line(text), Lines: value.Lines(text)}); cleaned != expected {

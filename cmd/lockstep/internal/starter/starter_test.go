@@ -109,7 +109,7 @@ func TestChangedTeamsHaveANewRevision(t *testing.T) {
 }
 
 // aliasesRevisions has the digest of each revision of the aliases, from 1.
-var aliasesRevisions = []string{"0014851b0a1e"}
+var aliasesRevisions = []string{"d88c29ea46ad"}
 
 func TestChangedAliasesHaveANewRevision(t *testing.T) {
 	today := loadSet(t).Aliases

@@ -122,7 +122,7 @@ func forEach[T any](ctx context.Context, db Querier, q Query, limit string, scan
 	if q.library != nil {
 		return q.library.forEach(ctx, db, q, limit, visitorOf(scan, use))
 	}
-	rows, err := db.QueryContext(ctx, "SELECT "+q.Select+" FROM "+q.From+" WHERE "+q.where()+q.order+limit, q.args...)
+	rows, err := db.QueryContext(ctx, "SELECT "+q.Select+" FROM "+q.From+"\nWHERE "+q.where()+q.order+limit, q.args...)
 	if err != nil {
 		return err
 	}
