@@ -1,0 +1,75 @@
+package site
+
+import (
+	"context"
+	"database/sql"
+	"net/http"
+
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+
+	"example.com/myapp/internal/value"
+)
+
+// Feature is all that a part of the product adds to the application. Each field is optional. The list of features is in main.go.
+type Feature struct {
+	Menu   menuItem
+	Types  []actors.AnyType // actor types and live queries
+	Rules  []actors.Rule    // what has no rule is denied, and the log names the line to add
+	Jobs   func(*App) []actors.JobExecutor
+	Routes func(*App, chi.Router) // for signed-in users
+
+	Middleware func(*App) func(http.Handler) http.Handler // for the pages of all features, and the connections of open pages
+	Sidebar    templ.Component                            // stands above the menu
+	Related    []RelatedList                              // its lists on the pages of other tables' rows
+	RowPages   RowPages                                   // the pages of its own rows
+	CSVImport  table.Import                               // of its list
+
+	PublicRoutes         func(*App, chi.Router) // for all visitors, signed in or not
+	RoutesWithoutSession func(*App, chi.Router) // for programs, as with a webhook; the handler has no user, and must check the sender
+
+	invites func(ctx context.Context, tx *sql.Tx, email string) (bool, error) // reports whether it has asked an address to register
+
+	JobContext func(*App, context.Context) context.Context // gives the job of an import what Middleware gives a request, for the rules
+}
+
+// Senders is the rule of a form for a right that depends only on the user.
+func Senders[In any](form *views.FormType[In], may func(context.Context) error) actors.Rule {
+	return web.Senders(form, func(r *http.Request, _ In) error { return may(r.Context()) })
+}
+
+// OwnerOf returns the value of the column owner in the rows of the signed-in user. Jobs call it too, so use only what readUser fills.
+func OwnerOf(ctx context.Context) string {
+	return UserOf(ctx).ID
+}
+
+// IsOwner allows the user whose id is owner, and denies all others.
+func IsOwner(ctx context.Context, owner string) error {
+	return actors.AllowIf(IsSignedIn(ctx) && owner == OwnerOf(ctx))
+}
+
+// These scopes say to whom the rows of a table belong.
+var (
+	PerOwner    = table.Scope[string]{Column: "owner", Of: func(r *http.Request) string { return OwnerOf(r.Context()) }, Locale: value.Locale}
+	SharedByAll = table.Scope[string]{Locale: value.Locale}
+)
+
+// AsOwner turns a right of the user into that for the rows of an owner, who must be this user.
+func AsOwner(may func(context.Context) error) func(context.Context, string) error {
+	return func(ctx context.Context, owner string) error {
+		if err := may(ctx); err != nil {
+			return err
+		}
+		return IsOwner(ctx, owner)
+	}
+}
+
+// InAnyScope turns a right of the user into that for rows which are SharedByAll. It does not ask whose rows they are.
+func InAnyScope(may func(context.Context) error) func(context.Context, string) error {
+	return func(ctx context.Context, _ string) error { return may(ctx) }
+}

@@ -1,0 +1,105 @@
+package site
+
+// "lockstep generate --page" gives each row a page, and "--under" adds lists to it. Each list is a tab with an address of its own, because
+// two lists on one page would share their search, their order and their checked rows.
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/web"
+
+	"example.com/myapp/internal/ui"
+)
+
+// EditRowParameter opens the dialog of a page's own row. No filter of a list can have a name with a dash.
+const EditRowParameter = "edit-row"
+
+// RowPages has the functions that render the pages of rows, by table.
+type RowPages map[string]func(*App, *http.Request) (templ.Component, error)
+
+// RowPage returns the page of a table's rows. So a feature can serve a tab of that page without importing the feature that has it.
+// Call it in Feature.Routes, because it panics if no feature has that page.
+func (a *App) RowPage(table string) web.PageFunc {
+	for _, f := range a.features {
+		if show := f.RowPages[table]; show != nil {
+			return func(r *http.Request) (templ.Component, error) { return show(a, r) }
+		}
+	}
+	if a.config.test.lacksFeatures {
+		return standInRowPage(table)
+	}
+	panic(fmt.Sprintf("a feature has a tab under %q, but no feature in main.go has that table in its RowPages: "+
+		"add the feature that has the page, or remove the tab's routes and its entry in Related", table))
+}
+
+// RelatedList is a tab that a feature adds to the pages of a table's rows.
+type RelatedList struct {
+	Under       string // that table
+	Label, Path string // the path follows that of the row
+	May         func(*http.Request) error
+	Show        func(*http.Request) templ.Component // the list with its buttons and dialogs
+}
+
+// RowPageParts is what the page of a row shows besides its facts.
+type RowPageParts struct {
+	Here      ui.Link // with the state of the list, and without a dialog
+	IsEditing bool
+	Tabs      []ui.Tab
+	List      templ.Component // of the current tab; nil if there is none
+}
+
+// RowPageOf reads the address of a page. The row is in a table, and its page is at a path.
+func RowPageOf(r *http.Request, table, path string) (RowPageParts, error) {
+	address := web.PageURL(r)
+	page := RowPageParts{Here: ui.Link(path), IsEditing: address.Query().Has(EditRowParameter)}
+	for _, list := range relatedListsOf(r, table) {
+		isCurrent, refusal := address.Path == path+list.Path, list.May(r)
+		if isCurrent && refusal != nil {
+			return RowPageParts{}, refusal
+		}
+		if refusal == nil {
+			page.Tabs = append(page.Tabs, ui.Tab{Label: list.Label, Link: ui.Link(path + list.Path), IsCurrent: isCurrent})
+		}
+		if isCurrent {
+			page.Here = ui.Link(address.RequestURI()).With(EditRowParameter, "").With("new", "").With("edit", "")
+			page.List = list.Show(r)
+		}
+	}
+	return page, nil
+}
+
+func relatedListsOf(r *http.Request, table string) []RelatedList {
+	var lists []RelatedList
+	for _, f := range navigationOf(r.Context()).features {
+		lists = append(lists, f.Related...)
+	}
+	return slices.DeleteFunc(lists, func(list RelatedList) bool { return list.Under != table })
+}
+
+// OpenFirstTab is middleware for the address of a row in a table. It leads to the first list that the user may see, if there is one.
+func OpenFirstTab(table string) func(http.Handler) http.Handler {
+	return func(next http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			for _, list := range relatedListsOf(r, table) {
+				if list.May(r) == nil {
+					http.Redirect(w, r, string(ui.Link(r.URL.RequestURI()).At(r.URL.EscapedPath()+list.Path)), http.StatusSeeOther)
+					return
+				}
+			}
+			next.ServeHTTP(w, r)
+		})
+	}
+}
+
+// BackToRowPage is the NextFor of a form that posts to the address of a row. The parameter back has the tab over which the form was open.
+func BackToRowPage(r *http.Request, _ any) string {
+	if back := r.URL.Query().Get("back"); strings.HasPrefix(back, r.URL.EscapedPath()+"/") {
+		return back
+	}
+	return r.URL.EscapedPath()
+}
