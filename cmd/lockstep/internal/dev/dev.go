@@ -11,6 +11,8 @@
 //	text and markup in a template                            a restart: templ's development mode reads the text from files
 //	Go code, go.mod, a script or an embedded file            a build and a restart
 //
+// A build compiles the application's own packages without optimizations, and is canceled if a later save outdates it.
+//
 // Text needs a restart because the hub keeps rendered HTML, which it would send to pages again. Requests wait during a restart. If a build
 // fails, the previous program keeps running. Panics are read from the application's output, and so are the notices of package mistake.
 package dev
@@ -116,7 +118,8 @@ func serve(ctx context.Context, ln net.Listener, cfg config) error {
 	defer func() { _ = server.Close() }()
 
 	l := loop{config: cfg, public: ln.Addr().String(), scratch: scratch, folder: folder, board: board, proxy: proxy}
-	l.templates = newTemplates(root, scratch)
+	l.templates = newTemplates(root, scratch, aliasFolder(scratch))
+	l.flags = buildFlags(userFlags(ctx, root))
 	l.run(ctx)
 	return nil
 }

@@ -45,22 +45,32 @@ func (p *project) Write(line []byte) (int, error) {
 	return p.t.Output().Write(line)
 }
 
-// await waits until the command prints a text. A build can take longer than the browser waits for a page.
-func (p *project) await(text string) {
+// await waits until the command prints a text, and returns what it has printed before. A build can take longer than the browser waits for a page.
+func (p *project) await(text string) string {
 	for ; ; <-p.grown {
 		p.mu.Lock()
-		_, rest, found := strings.Cut(p.printed, text)
+		before, rest, found := strings.Cut(p.printed, text)
 		if found {
 			p.printed = rest
 		}
 		p.mu.Unlock()
 		if found {
-			return
+			return before
 		}
 	}
 }
 
+// startProject returns when the application answers.
 func startProject(t *testing.T, folder string) *project {
+	t.Helper()
+	p := launchProject(t, folder)
+	if resp, body := get(t, p.url+"/", nil); resp.StatusCode != http.StatusOK { // waits for the first build
+		t.Fatalf("the first request got status %d: %s", resp.StatusCode, body)
+	}
+	return p
+}
+
+func launchProject(t *testing.T, folder string) *project {
 	t.Helper()
 	p := &project{t: t, root: filepath.Join(t.TempDir(), "my app"), grown: make(chan struct{}, 1)}
 	must(t, fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -87,9 +97,6 @@ func startProject(t *testing.T, folder string) *project {
 		must(t, <-done)
 	})
 	t.Cleanup(p.stop)
-	if resp, body := get(t, p.url+"/", nil); resp.StatusCode != http.StatusOK { // waits for the first build
-		t.Fatalf("the first request got status %d: %s", resp.StatusCode, body)
-	}
 	return p
 }
 

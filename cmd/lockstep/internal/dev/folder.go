@@ -1,6 +1,7 @@
 package dev
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -120,7 +121,7 @@ func (f *folder) add(name string) {
 		return
 	}
 	f.files[name] = digest(content)
-	if ext := path.Ext(name); ext != ".go" && ext != ".templ" {
+	if ext := path.Ext(name); ext != ".go" && ext != ".templ" || !bytes.Contains(content, []byte("//go:embed")) {
 		return
 	}
 	for _, directive := range embedDirective.FindAllSubmatch(content, -1) {

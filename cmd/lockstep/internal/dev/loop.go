@@ -1,7 +1,6 @@
 package dev
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -10,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -24,8 +24,9 @@ const slowStart = 5 * time.Second
 // loop keeps the running application equal to the folder. One goroutine uses it.
 type loop struct {
 	config
-	public    string // the address for the browser
-	scratch   string // the folder for temporary files
+	public    string   // the address for the browser
+	scratch   string   // the folder for temporary files
+	flags     []string // of "go build"
 	folder    *folder
 	templates *templates
 	board     *board
@@ -37,6 +38,16 @@ type loop struct {
 	app    *process          // nil if none runs
 	text   string            // the digest of the text with which app was started
 	assets assets            // of the newest version that compiles
+
+	isBehind bool // a file has changed during the last build without canceling it, and no event is left to report that
+}
+
+// snapshot is the application's folder at one moment.
+type snapshot struct {
+	files   map[string]string // the digest of each file
+	code    map[string]string // the same without the text of templates
+	text    string            // the digest of that text
+	problem *problem          // of a template; code and text are then empty
 }
 
 // run applies each change of the folder, and reports what the application does, until ctx ends.
@@ -53,6 +64,9 @@ func (l *loop) run(ctx context.Context) {
 		events := l.folder.events
 		if slow != nil {
 			events = nil // requests wait for this start, and must not wait for the next build too
+		} else if l.isBehind && ctx.Err() == nil {
+			l.update(ctx)
+			continue
 		}
 		select {
 		case <-ctx.Done():
@@ -81,27 +95,19 @@ func (l *loop) run(ctx context.Context) {
 
 // update does the least that makes pages show what the folder contains.
 func (l *loop) update(ctx context.Context) {
-	began := time.Now()
-	files := l.folder.scan()
-	code, text, p := l.templates.generate(files)
-	needsBuild := p == nil && l.needsBuild(code)
+	l.isBehind = false
 	previous := l.binary
-	if needsBuild {
-		p = l.build(ctx, code)
-		if p == nil {
-			l.say("built in %v", time.Since(began).Round(time.Millisecond))
-		}
-	}
+	s := l.compile(ctx)
 	if ctx.Err() != nil {
 		return
 	}
-	if p != nil {
+	if p := s.problem; p != nil {
 		l.say("%s\n%s", strings.ToLower(p.Title), p.Message)
 		l.board.compiled(p)
 		return
 	}
-	l.assets = assets{Styles: digestOf(files, ".css"), Scripts: digestOf(files, ".js")}
-	if !needsBuild && text == l.text && l.app != nil {
+	l.assets = assets{Styles: digestOf(s.files, ".css"), Scripts: digestOf(s.files, ".js")}
+	if l.binary == previous && s.text == l.text && l.app != nil {
 		l.templates.adoptLines()
 		l.board.compiled(nil)
 		l.board.restyled(l.assets)
@@ -111,11 +117,82 @@ func (l *loop) update(ctx context.Context) {
 	if previous != l.binary && previous != "" {
 		_ = os.Remove(previous) // the folder is removed at the end
 	}
-	l.text = text
+	l.text = s.text
 	if err := l.start(); err != nil {
 		l.say("start the application: %v", err)
 		l.board.down(&problem{Title: "The application does not start", Message: err.Error()})
 	}
+}
+
+// read scans the folder, and generates the code of the templates that have changed.
+func (l *loop) read() snapshot {
+	s := snapshot{files: l.folder.scan()}
+	s.code, s.text, s.problem = l.templates.generate(s.files)
+	return s
+}
+
+// compile builds until a build is not outdated. It returns what the binary and the templates then have, or why the folder does not compile.
+func (l *loop) compile(ctx context.Context) snapshot {
+	began := time.Now()
+	s := l.read()
+	for s.problem == nil && l.needsBuild(s.code) {
+		b := l.startBuild(ctx)
+		newest := l.awaitBuild(b, s)
+		if ctx.Err() != nil {
+			break
+		}
+		if l.outdates(newest, s) {
+			_ = os.Remove(b.binary) // most canceled builds have none
+			l.say("a later save has canceled the build")
+			began, s = time.Now(), newest
+			continue
+		}
+		l.isBehind = !maps.Equal(s.code, newest.code)
+		s.text = newest.text
+		if b.failure != "" {
+			s.problem = compileProblem(l.root, l.templates.translate(b.failure, l.templates.newestLines()))
+			break
+		}
+		l.binary, l.built = b.binary, s.code
+		l.say("built in %v", time.Since(began).Round(time.Millisecond))
+	}
+	return s
+}
+
+// awaitBuild waits for the end of the build of s, and cancels it if a save outdates it. It returns the newest snapshot.
+func (l *loop) awaitBuild(b *build, s snapshot) snapshot {
+	for {
+		select {
+		case <-b.done:
+			return l.read() // the event of a save can still be settling
+		case event := <-l.folder.events:
+			if !l.folder.isAffected(event) {
+				continue
+			}
+			if newest := l.read(); l.outdates(newest, s) {
+				b.cancel()
+				<-b.done
+				return newest
+			}
+		}
+	}
+}
+
+// outdates reports whether a build of s would be of no use for the newest snapshot. Text and style sheets never cause that, so a tool that
+// writes a style sheet again and again cannot keep the application from starting.
+func (l *loop) outdates(newest, s snapshot) bool {
+	if newest.problem != nil {
+		return true
+	}
+	for _, code := range []map[string]string{newest.code, s.code} {
+		for name := range code {
+			isBuilt := path.Ext(name) != ".css" && (path.Ext(name) != ".js" || l.folder.isEmbedded(name))
+			if isBuilt && newest.code[name] != s.code[name] {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // needsBuild reports whether the binary is out of date, apart from style sheets that the proxy serves itself.
@@ -131,29 +208,27 @@ func (l *loop) needsBuild(code map[string]string) bool {
 	return false
 }
 
-// build compiles the application into l.binary, or returns why it cannot.
-func (l *loop) build(ctx context.Context, code map[string]string) *problem {
+// startBuild starts to compile the folder with the newest templates.
+func (l *loop) startBuild(ctx context.Context) *build {
 	l.builds++
-	binary := filepath.Join(l.scratch, fmt.Sprintf("%s-%d%s", filepath.Base(l.root), l.builds, executableSuffix))
+	ctx, cancel := context.WithCancel(ctx)
+	b := &build{
+		binary: filepath.Join(l.scratch, fmt.Sprintf("%s-%d%s", filepath.Base(l.root), l.builds, executableSuffix)),
+		cancel: cancel,
+		done:   make(chan struct{}),
+	}
 	overlay, err := l.templates.writeOverlay()
-	if err != nil {
-		return &problem{Title: "The build failed", Message: err.Error()}
-	}
-	args := []string{"build", "-o", binary, "-overlay", overlay, "-trimpath=false", "-buildvcs=false"}
-	if !strings.Contains(os.Getenv("GOFLAGS"), "ldflags") {
-		args = append(args, "-ldflags=-s -w") // links faster; stacks do not need the tables for debuggers
-	}
-	cmd := exec.CommandContext(ctx, "go", append(args, l.pkg)...)
-	cmd.Dir = l.root
-	cmd.Env = append(cmd.Environ(), "GOTMPDIR="+l.scratch)
-	isolate(cmd)
-	cmd.Cancel = func() error { return kill(cmd.Process) }
-	if out, err := cmd.CombinedOutput(); err != nil {
-		text := l.templates.translate(cmp.Or(string(out), err.Error()), l.templates.newestLines())
-		return compileProblem(l.root, text)
-	}
-	l.binary, l.built = binary, code
-	return nil
+	go func() {
+		defer close(b.done)
+		defer cancel()
+		if err == nil {
+			err = goBuild(ctx, l.root, l.scratch, slices.Concat(l.flags, []string{"-overlay", overlay, "-o", b.binary, l.pkg}))
+		}
+		if err != nil {
+			b.failure = err.Error()
+		}
+	}()
+	return b
 }
 
 func (l *loop) start() error {

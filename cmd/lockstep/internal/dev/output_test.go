@@ -52,7 +52,7 @@ func TestPanicsAreFoundInEachLogFormat(t *testing.T) {
 		"net/http, text": func(w io.Writer) { server(slog.NewLogLogger(slog.NewTextHandler(w, nil), slog.LevelWarn)) },
 		"net/http, JSON": func(w io.Writer) { server(slog.NewLogLogger(slog.NewJSONHandler(w, nil), slog.LevelWarn)) },
 	} {
-		out := &output{root: root, templates: newTemplates(root, t.TempDir()), board: newBoard(), addresses: strings.NewReplacer()}
+		out := &output{root: root, templates: newTemplates(root, t.TempDir(), t.TempDir()), board: newBoard(), addresses: strings.NewReplacer()}
 		out.templates.adoptLines()
 		var printed strings.Builder
 		write(&printed)

@@ -32,14 +32,16 @@ var (
 // templates generates Go code from the .templ files.
 //
 // The application's folder gets the files that "templ generate" writes. The compiler gets an overlay with the same code before it is
-// formatted, because templ's source map describes that. A line directive gives each file of the overlay a name in the scratch folder.
+// formatted, because templ's source map describes that. A line directive gives each file of the overlay a name in the folder aliases.
 // templ's development mode applies only to that folder, and translate recognizes the names in errors and stacks.
 type templates struct {
-	root    string
-	scratch string
-	names   *regexp.Regexp // matches a position in the overlay; the groups are the file's id and the line
-	files   map[string]*template
-	running atomic.Pointer[sourceLines] // of the running application
+	root     string
+	scratch  string
+	aliases  string
+	names    *regexp.Regexp // matches a position in the overlay; the groups are the file's id and the line
+	files    map[string]*template
+	overlaid map[string]*template        // the versions whose code is in the scratch folder
+	running  atomic.Pointer[sourceLines] // of the running application
 }
 
 // template is the result of one version of a .templ file. It never changes.
@@ -48,19 +50,40 @@ type template struct {
 	source string // the digest of the .templ file
 	code   []byte // not formatted
 	output generator.GeneratorOutput
+
+	codeDigest string // without the text
+	textDigest string
 }
 
 // sourceLines has the templates of one build by their ids.
 type sourceLines map[string]*template
 
-func newTemplates(root, scratch string) *templates {
-	scratch = filepath.Join(scratch, "templates")
-	forms := []string{regexp.QuoteMeta(scratch), regexp.QuoteMeta(filepath.ToSlash(scratch))}
-	if rel, err := filepath.Rel(root, scratch); err == nil { // the go command shortens paths
+func newTemplates(root, scratch, aliases string) *templates {
+	forms := []string{regexp.QuoteMeta(aliases), regexp.QuoteMeta(filepath.ToSlash(aliases))}
+	if rel, err := filepath.Rel(root, aliases); err == nil { // the go command shortens paths
 		forms = append(forms, regexp.QuoteMeta(rel))
 	}
-	names := regexp.MustCompile(`(?:` + strings.Join(forms, "|") + `)[/\\](\w+)_templ\.go:(\d+)(?::\d+)?`)
-	return &templates{root: root, scratch: scratch, names: names, files: map[string]*template{}}
+	return &templates{
+		root:     root,
+		scratch:  filepath.Join(scratch, "templates"),
+		aliases:  aliases,
+		names:    regexp.MustCompile(`(?:` + strings.Join(forms, "|") + `)[/\\](\w+)_templ\.go:(\d+)(?::\d+)?`),
+		files:    map[string]*template{},
+		overlaid: map[string]*template{},
+	}
+}
+
+// aliasFolder returns the folder for the names that templates have in a program. The names are compiled in, so Go's build cache serves the
+// next run only if the folder is the same. Its files are empty, and all applications share them.
+func aliasFolder(scratch string) string {
+	if cache, err := os.UserCacheDir(); err == nil {
+		folder := filepath.Join(cache, "lockstep-dev")
+		_ = os.MkdirAll(folder, 0o700) // realPath reports a folder that is missing
+		if folder, err := realPath(folder); err == nil {
+			return folder
+		}
+	}
+	return filepath.Join(scratch, "aliases")
 }
 
 // generate updates the generated files. It returns the digests of files without the text of templates, and one digest of that text.
@@ -81,8 +104,7 @@ func (t *templates) generate(files map[string]string) (code map[string]string, t
 				return nil, "", p
 			}
 		}
-		code[name] = digest(generatedText.ReplaceAll(t.files[name].code, nil))
-		texts[name] = digest(t.files[name].text())
+		code[name], texts[name] = t.files[name].codeDigest, t.files[name].textDigest
 	}
 	return code, digestOf(texts, ""), nil
 }
@@ -125,6 +147,7 @@ func (t *templates) generateFile(name, source string) *problem {
 			return failed(1, err.Error())
 		}
 	}
+	file.codeDigest, file.textDigest = digest(generatedText.ReplaceAll(file.code, nil)), digest(file.text())
 	t.files[name] = file
 	return nil
 }
@@ -135,35 +158,47 @@ func (t *templates) goFile(name string) string {
 
 // alias returns the name that the program has for the code of a template.
 func (t *templates) alias(file *template) string {
-	return filepath.Join(t.scratch, file.id()+"_templ.go")
+	return filepath.Join(t.aliases, file.id()+"_templ.go")
 }
 
 // writeOverlay writes the code for the compiler, and returns the argument for the flag -overlay.
 func (t *templates) writeOverlay() (string, error) {
-	errs := []error{os.MkdirAll(t.scratch, 0o700)}
+	if err := os.MkdirAll(t.scratch, 0o700); err != nil {
+		return "", err
+	}
 	replace := map[string]string{}
 	for name, file := range t.files {
 		code := filepath.Join(t.scratch, file.id()+".go")
 		replace[t.goFile(name)] = code
-		errs = append(errs,
-			os.WriteFile(code, fmt.Appendf(nil, "//line %s:1\n%s", t.alias(file), file.code), 0o600),
-			os.WriteFile(t.alias(file), nil, 0o600)) // templ's runtime resolves the name
+		if t.overlaid[name] == file {
+			continue
+		}
+		if err := os.WriteFile(code, fmt.Appendf(nil, "//line %s:1\n%s", t.alias(file), file.code), 0o600); err != nil {
+			return "", err
+		}
+		t.overlaid[name] = file
 	}
 	overlay := filepath.Join(t.scratch, "overlay.json")
 	content, err := json.Marshal(map[string]any{"Replace": replace})
-	return overlay, errors.Join(append(errs, err, os.WriteFile(overlay, content, 0o600))...)
+	return overlay, errors.Join(err, os.WriteFile(overlay, content, 0o600))
 }
 
 // writeText writes the text of all templates, and returns the environment with which a program reads it. No program may be running: it
 // would mix the text with code of another version.
 func (t *templates) writeText() (env []string, err error) {
+	if err := os.MkdirAll(t.aliases, 0o700); err != nil { // the user may have emptied the cache
+		return nil, err
+	}
 	for _, file := range t.files {
+		if err := os.WriteFile(t.alias(file), nil, 0o600); err != nil { // templ's runtime resolves the name
+			return nil, err
+		}
 		base := filepath.Base(templruntime.GetDevModeTextFileName(t.alias(file)))
 		if err := os.WriteFile(filepath.Join(t.scratch, base), file.text(), 0o600); err != nil {
 			return nil, err
 		}
 	}
-	return []string{"TEMPL_DEV_MODE=true", "TEMPL_DEV_MODE_ROOT=" + t.scratch, "TEMPL_DEV_MODE_WATCH_ROOT=" + t.scratch}, nil
+	return []string{"TEMPL_DEV_MODE=true", "TEMPL_DEV_MODE_ROOT=" + t.scratch, "TEMPL_DEV_MODE_WATCH_ROOT=" + t.aliases}, nil
 }
 
 func (t *templates) newestLines() sourceLines {
