@@ -43,12 +43,23 @@ func isFull() bool { return os.Getenv("LOCKSTEP_TEST_FULL") == "1" }
 // each run, which lets the go command use its build cache.
 func Tree(t testing.TB, commit string) string {
 	t.Helper()
+	tree, err := Folder(commit)
+	if errors.Is(err, errNoHistory) && os.Getenv("LOCKSTEP_TEST_REQUIRE_RELEASES") != "1" {
+		t.Skip(err)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tree
+}
+
+var errNoHistory = errors.New("the git history lacks release")
+
+// Folder is [Tree] for programs that are not tests.
+func Folder(commit string) (string, error) {
 	id, err := run("", "git", "rev-parse", "--verify", commit+"^{commit}")
 	if err != nil {
-		if os.Getenv("LOCKSTEP_TEST_REQUIRE_RELEASES") == "1" {
-			t.Fatalf("the git history lacks release %s: %v", commit, err)
-		}
-		t.Skipf("the git history lacks release %s: %v", commit, err)
+		return "", fmt.Errorf("%w %s: %w", errNoHistory, commit, err)
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -57,10 +68,10 @@ func Tree(t testing.TB, commit string) string {
 	tree := filepath.Join(cache, "lockstep-releases", id)
 	if _, err := os.Stat(tree); err != nil {
 		if err := unpack(id, tree); err != nil {
-			t.Fatalf("unpack release %s: %v", commit, err)
+			return "", fmt.Errorf("unpack release %s: %w", commit, err)
 		}
 	}
-	return tree
+	return tree, nil
 }
 
 // unpack creates the folder tree with the files of a commit. Other processes find it complete or not at all.
