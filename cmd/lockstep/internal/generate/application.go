@@ -4,30 +4,39 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"go/ast"
 	"go/token"
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/modfile"
 )
 
-// application is the package main in a folder.
+// These folders of an application have its code, besides the main one.
+const (
+	featuresFolder = "features"
+	siteFolder     = "internal/site"
+)
+
+// application is the module in a folder.
 type application struct {
-	folder   string
-	module   string
-	claims   map[claim]string  // the file that makes each
-	titles   map[string]string // the column that names the rows, by table
-	existing map[string]string // the table of each struct that --table has written
-	features featureList
-	sources  []file
-	pending  []file // those of teams, if this command adds them
+	folder      string
+	module      string
+	sources     []source
+	claims      map[claim]string      // the file that makes each
+	identifiers map[identifier]string // the file that declares each
+	titles      map[string]string     // the column that names the rows, by table
+	existing    map[string]string     // the table of each resource that --table has written, by the exported name of one row
 	// appliesLate is true if the application applies a migration whose number is lower than that of an applied one.
 	appliesLate bool
 	definitions []byte // the content of definitionsFile; nil if there is none
+
+	pending []file // those of teams, if this command adds them
+	changed []file // the sources that this command changes, with their new contents
 }
 
 func readApplication(folder string) (*application, error) {
@@ -38,87 +47,129 @@ func readApplication(folder string) (*application, error) {
 	if err != nil {
 		return nil, err
 	}
-	app := &application{folder: folder, module: modfile.ModulePath(goMod), claims: map[claim]string{}, titles: map[string]string{}}
-	app.existing = map[string]string{}
+	app := &application{
+		folder:      folder,
+		module:      modfile.ModulePath(goMod),
+		claims:      map[claim]string{},
+		identifiers: map[identifier]string{},
+		titles:      map[string]string{},
+		existing:    map[string]string{},
+	}
+	if err := app.checkLayout(); err != nil {
+		return nil, err
+	}
 	if app.definitions, err = os.ReadFile(filepath.Join(folder, definitionsFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	entries, err := os.ReadDir(folder)
-	if err != nil {
-		return nil, err
+	if err := app.readCode(); err != nil {
+		return nil, fmt.Errorf("read the application's code: %w", err)
 	}
-	for _, entry := range entries {
-		if entry.IsDir() || !isSource(entry.Name()) {
-			continue
-		}
-		if err := app.readSource(entry.Name()); err != nil {
-			return nil, fmt.Errorf("read the application's code: %w", err)
-		}
-	}
+	app.appliesLate = app.mentions("WithAllowOutofOrder(true)")
 	return app, nil
 }
 
-// isSource reports whether a file has code that people write. What templ has generated may be out of date.
-func isSource(name string) bool {
-	isIgnored := strings.HasPrefix(name, ".") || strings.HasPrefix(name, "_") || strings.HasSuffix(name, "_templ.go")
-	return !isIgnored && (strings.HasSuffix(name, ".go") || strings.HasSuffix(name, ".templ"))
-}
-
-func (app *application) readSource(name string) error {
-	content, err := os.ReadFile(filepath.Join(app.folder, name))
-	if err != nil {
-		return err
-	}
-	app.appliesLate = app.appliesLate || bytes.Contains(content, []byte("WithAllowOutofOrder(true)"))
-	source := file{name, content}
-	app.sources = append(app.sources, source)
-	parsed, err := source.parse(token.NewFileSet())
-	if err != nil {
-		return err
-	}
-	maps.Copy(app.titles, titlesIn(parsed))
-	maps.Copy(app.existing, existingTablesIn(parsed))
-	for _, c := range claimsOf(parsed) {
-		app.claims[c] = name
-		if c == identifier("features") {
-			app.features = featureList(source)
+// readCode reads the main package, package site, all features, and each package of the module that one of these imports.
+func (app *application) readCode() error {
+	module := os.DirFS(app.folder)
+	folders := append([]string{".", siteFolder}, foldersIn(module, featuresFolder)...)
+	for i := 0; i < len(folders); i++ {
+		code, err := readSources(token.NewFileSet(), module, folders[i])
+		if err != nil {
+			return err
+		}
+		for _, s := range code {
+			app.learn(s)
+			for _, spec := range s.syntax.Imports {
+				if folder, isOwn := strings.CutPrefix(importedPath(spec), app.module+"/"); isOwn && !slices.Contains(folders, folder) {
+					folders = append(folders, folder)
+				}
+			}
 		}
 	}
 	return nil
 }
 
-// claimsOf returns the names that a Go file or a template takes.
-func claimsOf(source *ast.File) []claim {
-	return append(declarations(source), registrations(source)...)
+// foldersIn returns a folder, and all below it that can have a package.
+func foldersIn(module fs.FS, folder string) []string {
+	folders := []string{folder}
+	entries, _ := fs.ReadDir(module, folder) // readSources reports the error
+	for _, entry := range entries {
+		if entry.IsDir() && !isIgnored(entry.Name()) {
+			folders = append(folders, foldersIn(module, path.Join(folder, entry.Name()))...)
+		}
+	}
+	return folders
 }
 
-// checkCollisions returns an error if one of the files exists, or takes a name that is taken.
-func (app *application) checkCollisions(files []file) error {
-	for _, f := range files {
+// learn makes a file a part of the application.
+func (app *application) learn(s source) {
+	app.sources = append(app.sources, s)
+	for _, id := range s.identifiers() {
+		app.identifiers[id] = s.name
+	}
+	for _, c := range s.claims() {
+		app.claims[c] = s.name
+	}
+	if !s.isTest() {
+		maps.Copy(app.titles, titlesIn(s.syntax))
+		maps.Copy(app.existing, existingTablesIn(s.syntax))
+	}
+}
+
+// mentions reports whether a text is in the code of the program.
+func (app *application) mentions(text string) bool {
+	return slices.ContainsFunc(app.sources, func(s source) bool { return !s.isTest() && bytes.Contains(s.content, []byte(text)) })
+}
+
+func (app *application) siteDeclares(name string) bool {
+	return app.identifiers[identifier{siteFolder, name}] != ""
+}
+
+// current returns a source with the changes that the command has planned so far.
+func (app *application) current(name string) file {
+	if i := slices.IndexFunc(app.changed, func(f file) bool { return f.name == name }); i >= 0 {
+		return app.changed[i]
+	}
+	return app.sources[slices.IndexFunc(app.sources, func(s source) bool { return s.name == name })].file
+}
+
+// change plans a new content for a source.
+func (app *application) change(next file) {
+	if !bytes.Equal(app.current(next.name).content, next.content) {
+		app.changed = append(slices.DeleteFunc(app.changed, func(f file) bool { return f.name == next.name }), next)
+	}
+}
+
+// checkCollisions returns an error if a feature's folder has code, if one of its files exists, or if it takes a name that is taken.
+func (app *application) checkCollisions(added addition) error {
+	folder := added.feature.folder()
+	if slices.ContainsFunc(app.sources, func(s source) bool { return path.Dir(s.name) == folder }) {
+		return fmt.Errorf("the folder %s has a feature already: rename it, or choose another name", folder)
+	}
+	for _, f := range added.files {
 		if _, err := os.Lstat(filepath.Join(app.folder, f.name)); err == nil {
 			return fmt.Errorf("the file %s exists: rename it, or choose another name", f.name)
 		}
 	}
-	if err := app.checkPendingNames(files); err != nil {
+	code, err := parseSources(token.NewFileSet(), added.files)
+	if err != nil {
 		return err
 	}
-	added := map[claim]bool{}
-	for _, f := range files {
-		if !isSource(f.name) {
-			continue
-		}
-		parsed, err := f.parse(token.NewFileSet())
-		if err != nil {
-			return err
-		}
-		for _, c := range claimsOf(parsed) {
+	var names []string
+	for _, s := range code {
+		for _, c := range s.claims() {
 			if other := app.claims[c]; other != "" {
 				return fmt.Errorf("the new code needs %s, which %s already has: rename it there, or choose another name", c, other)
 			}
-			if added[c] {
-				return fmt.Errorf("the new code would have %s twice: choose another name", c)
-			}
-			added[c] = true
+			names = append(names, string(c))
+		}
+		if !s.isTest() { // a test is a package of its own
+			names = append(names, each(s.identifiers(), func(id identifier) string { return "the identifier " + id.name })...)
+		}
+	}
+	for i, name := range names {
+		if slices.Contains(names[:i], name) { // as with the fields line_unit and lines.unit
+			return fmt.Errorf("the new code would have %s twice: choose another name", name)
 		}
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// right is the function mayUsePLURAL, and the code that uses it.
+// right is the function MayUse, and the code that uses it.
 type right struct {
 	Comment    string // follows "decides"
 	Parameters string
@@ -22,33 +22,33 @@ type right struct {
 
 // Right returns who may use the resource.
 func (r *resource) Right() right {
-	may, rows := "mayUse"+r.Many.Exported(), r.Many.Words()
+	rows := r.Many.Words()
 	if r.IsTeam {
 		return right{
-			Comment:    "who sees and changes the " + rows + " of a team. With isTeamOwner, only its owners do.",
-			Parameters: "ctx context.Context, team TeamID",
-			Answer:     "isMember(ctx, team)",
-			OfRequest:  "r.Context(), teamOf(r)",
-			InScope:    may,
-			Senders:    "teamSenders",
-			Menu:       fmt.Sprintf(`teamMenu(%q, %q, "table", %s)`, r.Many.Label(), r.Path(), may),
+			Comment:    "who sees and changes the " + rows + " of a team. With site.IsTeamOwner, only its owners do.",
+			Parameters: "ctx context.Context, team site.TeamID",
+			Answer:     "site.IsMember(ctx, team)",
+			OfRequest:  "r.Context(), site.TeamOf(r)",
+			InScope:    "MayUse",
+			Senders:    "site.TeamSenders",
+			Menu:       fmt.Sprintf(`site.TeamMenu(%q, %q, "table", MayUse)`, r.Many.Label(), r.Path()),
 		}
 	}
 	ofUser := right{
 		Comment:    "who sees and changes all " + rows + "." + textIf(r.IsShared, " Anyone can register."),
 		Parameters: "ctx context.Context",
-		Answer:     "actors.AllowIf(isSignedIn(ctx))",
+		Answer:     "actors.AllowIf(site.IsSignedIn(ctx))",
 		OfRequest:  "r.Context()",
-		InScope:    "inAnyScope(" + may + ")",
-		Senders:    "senders",
-		Menu:       fmt.Sprintf(`menuItem{label: %q, path: %q, icon: "table", may: %s}`, r.Many.Label(), r.Path(), may),
+		InScope:    "site.InAnyScope(MayUse)",
+		Senders:    "site.Senders",
+		Menu:       fmt.Sprintf(`site.MenuLink(%q, %q, "table", MayUse)`, r.Many.Label(), r.Path()),
 	}
 	switch {
 	case r.IsAdmin:
-		ofUser.Answer = "actors.AllowIf(userOf(ctx).Admin)"
+		ofUser.Answer = "actors.AllowIf(site.UserOf(ctx).Admin)"
 	case r.IsOwned():
-		ofUser.Comment = "who can have " + rows + ". asOwner and " + r.One.Local() + "Rows.For keep each user to their own."
-		ofUser.InScope = "asOwner(" + may + ")"
+		ofUser.Comment = "who can have " + rows + ". site.AsOwner and Rows.For keep each user to their own."
+		ofUser.InScope = "site.AsOwner(MayUse)"
 	}
 	return ofUser
 }
@@ -63,9 +63,9 @@ type listCall struct {
 // ListCall has no editID if each row has a page, because the dialog of a row is then on that page.
 func (r *resource) ListCall() listCall {
 	return listCall{
-		Parameters: "f " + r.One.Exported() + "Filter, isNew bool" + textIf(!r.HasPage, ", editID string"),
+		Parameters: "f Filter, isNew bool" + textIf(!r.HasPage, ", editID string"),
 		Arguments:  "f, isNew" + textIf(!r.HasPage, ", editID"),
-		OfRequest:  r.One.Local() + `FilterOf(r), query.Has("new")` + textIf(!r.HasPage, `, query.Get("edit")`),
+		OfRequest:  `filterOf(r), query.Has("new")` + textIf(!r.HasPage, `, query.Get("edit")`),
 	}
 }
 
@@ -81,7 +81,7 @@ type place struct {
 // InList returns the place of the components of the list.
 func (r *resource) InList() place {
 	if r.TableNeedsFilter() {
-		return place{"f " + r.One.Exported() + "Filter", "f", "list", "f.Scope"}
+		return place{"f Filter", "f", "list", "f.Scope"}
 	}
 	return place{Parameter: "list ui.Link", Argument: "list", Link: "list"}
 }
@@ -92,9 +92,9 @@ func (r *resource) TableNeedsFilter() bool { return r.IsTeam || len(r.Under()) >
 // OnPage returns the place of the components on the page of a row.
 func (r *resource) OnPage() place {
 	if r.IsTeam {
-		return place{"view " + r.One.Exported() + "View", "view", "view.Here", "view.Team"}
+		return place{"view pageView", "view", "view.Here", "view.Team"}
 	}
-	return place{Parameter: "here ui.Link", Argument: "page.here", Link: "here"}
+	return place{Parameter: "here ui.Link", Argument: "page.Here", Link: "here"}
 }
 
 // editor is the dialog of a stored row.
@@ -127,7 +127,7 @@ func (r *resource) ForFields(team string) string {
 func (r *resource) NewRow() string {
 	parents := each(r.Under(), func(f *field) string { return f.expand("$Field: f.$Field") })
 	defaults := each(r.Fields, func(f *field) string { return textIf(f.initial() != "", f.Name.Exported()+": "+f.initial()) })
-	return literal(r.One.Exported(), slices.Concat(parents, defaults)...)
+	return literal("Row", slices.Concat(parents, defaults)...)
 }
 
 // cellsCall is what the template of the cells gets before its row. Each item ends with a comma.
@@ -141,7 +141,7 @@ type cellsCall struct {
 func (r *resource) CellsCall() cellsCall {
 	var c cellsCall
 	if r.IsTeam && (r.HasPage || len(r.Under())+len(r.Files()) > 0) {
-		c = cellsCall{"team TeamID, ", r.InList().team + ", ", r.OnPage().team + ", "}
+		c = cellsCall{"team site.TeamID, ", r.InList().team + ", ", r.OnPage().team + ", "}
 	}
 	for _, f := range r.Under() {
 		c.Parameters += f.Column().Local() + " string, "

@@ -1,9 +1,11 @@
 package generate
 
 import (
+	"fmt"
 	"go/ast"
 	"go/token"
 	"go/types"
+	"path"
 	"strconv"
 	"strings"
 )
@@ -11,9 +13,13 @@ import (
 // claim is a name that an application can have only once. It reads as part of a sentence: `the form "add_note"`.
 type claim string
 
-func identifier(name string) claim { return claim("the identifier " + name) }
+func pageRoute(path string) claim { return claim(fmt.Sprintf("the route GET %q", path)) }
+func rowPage(table name) claim    { return claim(fmt.Sprintf("the page for the rows of %q", table)) }
 
-// registrars says what the first text among the arguments of a function names. A method has no receiver here.
+// identifier is a name that the package in a folder can have only once. A method has its receiver's type before it: App.routes.
+type identifier struct{ folder, name string }
+
+// registrars says what the first text among the arguments of a function names.
 // The functions that end with ChoicesOf are those of the starter of release 0.6.
 var registrars = map[string]string{
 	"actors.Define":         "the actor type or live query",
@@ -27,57 +33,89 @@ var registrars = map[string]string{
 	"table.NewOne":          "the actor type or live query",
 	"table.NewChoices":      "the actor type or live query",
 	"views.DefineForm":      "the form",
-	"Get":                   "the route GET",
-	"Mount":                 "the route GET",
-	"Route":                 "the route GET",
-	"Post":                  "the route POST",
 }
 
-// declarations returns the identifiers of a file's package. A method has its receiver's type before it: app.routes.
-func declarations(source *ast.File) []claim {
-	var claims []claim
-	ast.Inspect(source, func(node ast.Node) bool {
+// routerMethods are the registrars that are methods of a router.
+var routerMethods = map[string]string{"Get": "the route GET", "Mount": "the route GET", "Route": "the route GET", "Post": "the route POST"}
+
+// identifiers returns what a file declares for its package.
+func (s source) identifiers() []identifier {
+	var all []identifier
+	add := func(name string) {
+		if name != "_" && name != "init" {
+			all = append(all, identifier{path.Dir(s.name), name})
+		}
+	}
+	ast.Inspect(s.syntax, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.File, *ast.GenDecl:
 			return true
 		case *ast.FuncDecl:
-			name := node.Name.Name
-			if node.Recv.NumFields() > 0 {
-				name = strings.TrimPrefix(types.ExprString(node.Recv.List[0].Type), "*") + "." + name
-			}
-			claims = append(claims, identifier(name))
+			add(receiverOf(node) + node.Name.Name)
 		case *ast.TypeSpec:
-			claims = append(claims, identifier(node.Name.Name))
+			add(node.Name.Name)
 		case *ast.ValueSpec:
 			for _, name := range node.Names {
-				if name.Name != "_" {
-					claims = append(claims, identifier(name.Name))
-				}
+				add(name.Name)
 			}
 		}
 		return false
 	})
+	return all
+}
+
+// receiverOf returns the type of a method with a dot, or "" for a function.
+func receiverOf(function *ast.FuncDecl) string {
+	if function.Recv.NumFields() == 0 {
+		return ""
+	}
+	receiver := strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")
+	if receiver == "app" { // the alias that code of release 0.6 uses
+		return "App."
+	}
+	return receiver + "."
+}
+
+// claims returns the names that a file gives to Lockstep, to the router and to package site. Those of a test are in no program.
+func (s source) claims() []claim {
+	if s.isTest() {
+		return nil
+	}
+	var claims []claim
+	for node := range ast.Preorder(s.syntax) {
+		switch node := node.(type) {
+		case *ast.CallExpr:
+			if what, text := registeredBy(node), firstText(node.Args); what != "" && text != "" {
+				claims = append(claims, claim(what+" "+strconv.Quote(text)))
+			}
+		case *ast.CompositeLit:
+			claims = append(claims, rowPagesIn(node)...)
+		}
+	}
 	return claims
 }
 
-// registrations returns the names that a file gives to Lockstep and to the router.
-func registrations(source *ast.File) []claim {
+// registeredBy says what the first text among the arguments of a call names, or returns "".
+func registeredBy(call *ast.CallExpr) string {
+	function, _, _ := strings.Cut(types.ExprString(call.Fun), "[")
+	if strings.HasSuffix(strings.ToLower(function), "listroutes") { // serves a list that is also on other pages
+		return routerMethods["Get"]
+	}
+	if method, ok := call.Fun.(*ast.SelectorExpr); ok && registrars[function] == "" && len(call.Args) > 1 { // a route has a handler
+		return routerMethods[method.Sel.Name]
+	}
+	return registrars[function]
+}
+
+// rowPagesIn returns the claims of a literal, if that is a site.RowPages.
+func rowPagesIn(literal *ast.CompositeLit) []claim {
+	if literal.Type == nil || !strings.HasSuffix("."+types.ExprString(literal.Type), ".RowPages") {
+		return nil
+	}
 	var claims []claim
-	for node := range ast.Preorder(source) {
-		call, isCall := node.(*ast.CallExpr)
-		if !isCall {
-			continue
-		}
-		function, _, _ := strings.Cut(types.ExprString(call.Fun), "[")
-		what := registrars[function]
-		if method, isMethod := call.Fun.(*ast.SelectorExpr); what == "" && isMethod && len(call.Args) > 1 { // a route has a handler
-			what = registrars[method.Sel.Name]
-			if strings.HasSuffix(method.Sel.Name, "ListRoutes") { // serves a list that is also on other pages
-				what = registrars["Get"]
-			}
-		}
-		if text := firstText(call.Args); what != "" && text != "" {
-			claims = append(claims, claim(what+" "+strconv.Quote(text)))
+	for _, element := range literal.Elts {
+		if pair, ok := element.(*ast.KeyValueExpr); ok {
+			claims = append(claims, rowPage(name(firstText([]ast.Expr{pair.Key}))))
 		}
 	}
 	return claims

@@ -59,7 +59,7 @@ func (r *resource) Def() string {
 		listField("References", "table.References", each(r.References(), withVariable)),
 		textIf(r.treeParent() != "", fmt.Sprintf("Parent: %q", r.treeParent())),
 		listField("Enums", "table.Enums", each(r.Enums(), withVariable)),
-		listField("Lines", "table.Lines", each(r.Lines, func(l *resource) string { return fmt.Sprintf("%q: %sRows", l.Slice, l.One.Local()) })),
+		listField("Lines", "table.Lines", each(r.Lines, func(l *resource) string { return fmt.Sprintf("%q: %s", l.Slice, l.OfLine("Rows")) })),
 	)
 }
 
@@ -106,14 +106,13 @@ func (f *field) Source() string {
 
 // Queries returns the variables of the resource's live queries.
 func (r *resource) Queries() []string {
-	return append([]string{r.Many.Exported(), "One" + r.One.Exported()}, each(r.allReferences(), (*field).Variable)...)
+	return append([]string{"List", "One"}, each(r.allReferences(), (*field).Variable)...)
 }
 
 // Forms returns the variables of the resource's forms.
 func (r *resource) Forms() []string {
-	forms := []string{"Edit" + r.One.Exported(), "Delete" + r.Many.Exported()}
 	if r.CanAdd() {
-		return slices.Insert(forms, 0, "Add"+r.One.Exported())
+		return []string{"Add", "Edit", "Delete"}
 	}
-	return forms
+	return []string{"Edit", "Delete"}
 }

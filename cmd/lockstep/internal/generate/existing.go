@@ -62,8 +62,8 @@ func planExisting(app *application, request request, migrations migrations) (add
 	for table := range migrations.tables {
 		db.Hide(table) // as the first start will
 	}
-	r := &resource{access: request.access, Module: app.module, Many: request.name, HasPage: request.hasPage, tables: migrations.tables}
-	r.One = cmp.Or(request.singular, r.Many.singular())
+	r := &resource{access: request.access, goPackage: app.packageFor(request.name), Many: request.name, HasPage: request.hasPage}
+	r.One, r.tables = cmp.Or(request.singular, r.Many.singular()), migrations.tables
 	if err := r.checkPlural(); err != nil {
 		return addition{}, err
 	}
@@ -78,11 +78,11 @@ func planExisting(app *application, request request, migrations migrations) (add
 			return addition{}, fmt.Errorf("--under %s: %w", reference, err)
 		}
 	}
-	files, err := renderFiles(r.Many.fileStem(), r, "resource", "existing")
+	files, err := r.render(r, "resource", "existing")
 	if err != nil {
 		return addition{}, err
 	}
-	added := addition{files: files, feature: r.One.Local() + "Feature", path: r.Path(), notes: r.notesOnExisting()}
+	added := addition{files: files, feature: r.goPackage, path: r.Path(), notes: r.notesOnExisting()}
 	r.addDefinitions(&added, app.definitions)
 	return added, nil
 }
@@ -96,7 +96,7 @@ func (app *application) readCatalog(table string) (*catalog.Database, error) {
 
 // checkMigrationsFit returns an error if the application has not started on a database yet, and could not do so.
 func (app *application) checkMigrationsFit(db *catalog.Database, m migrations) error {
-	hasOwnVersions := slices.ContainsFunc(app.sources, func(f file) bool { return strings.Contains(string(f.content), "goose.WithTableName(") })
+	hasOwnVersions := app.mentions("goose.WithTableName(")
 	if hasStarted(db, m) && (hasOwnVersions || len(db.GooseVersions) > 0) {
 		return nil
 	}
@@ -113,7 +113,7 @@ func (app *application) checkMigrationsFit(db *catalog.Database, m migrations) e
 		advice = "give the application's tables other names, in the folder migrations and in its SQL"
 	case len(db.GooseVersions) > 0 && !hasOwnVersions:
 		cause = "another program keeps its migrations in goose_db_version, so it would skip its own with the same numbers"
-		advice = `in migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and change gooseTableName to that name`
+		advice = `in internal/site/migrate.go, give goose.NewProvider the option goose.WithTableName("app_migrations"), and change gooseTableName to that name`
 	case len(functions) > 0:
 		cause = "it would replace the functions or collations " + strings.Join(functions, ", ")
 	default:

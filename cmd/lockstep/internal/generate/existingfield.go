@@ -301,9 +301,9 @@ func (f *field) storedChecks() []string {
 	switch limit := cmp.Or(c.Length, map[string]int{"string": maxLine, "text": maxLines}[f.kind.name]); {
 	case f.IsReference():
 	case isPlainText && isRequired && !f.usesDefault():
-		add(fmt.Sprintf("isText(%s, %d)", in, limit), "length", "Enter "+textIf(limit > 1, "1 to ")+counted(limit, "character")+".")
+		add(fmt.Sprintf("site.IsText(%s, %d)", in, limit), "length", "Enter "+textIf(limit > 1, "1 to ")+counted(limit, "character")+".")
 	case isPlainText:
-		add(fmt.Sprintf("isOptionalText(%s, %d)", in, limit), "length", "Enter at most "+counted(limit, "character")+".")
+		add(fmt.Sprintf("site.IsOptionalText(%s, %d)", in, limit), "length", "Enter at most "+counted(limit, "character")+".")
 	case c.Type == catalog.Integer && c.Bits < 64:
 		add(fmt.Sprintf("value.FitsBits(%s, %d)", in, c.Bits), "range", "Enter a number from "+grouped(-1<<(c.Bits-1))+" to "+grouped(1<<(c.Bits-1)-1)+".")
 	case c.Type == catalog.Float && c.Bits < 64:

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/catalog"
 )
 
-// definitionsFile has the tables that the tests need, and that no migration creates. existing_test.go of the starter runs it.
+// definitionsFile has the tables that the tests need, and that no migration creates. Package sitetest of the starter runs it.
 const definitionsFile = "testdata/tables.sql"
 
 const definitionsHead = `-- Each test's database gets these tables before its migrations. "lockstep generate --table" adds those that are missing here.

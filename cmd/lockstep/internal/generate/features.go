@@ -1,83 +1,192 @@
 package generate
 
+// An application has two lists of features, each named features: a variable in main.go, and a function in package site.
+
 import (
 	"bytes"
 	"fmt"
 	"go/ast"
-	"go/parser"
+	"go/format"
 	"go/token"
 	"go/types"
 	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
-// featureList is the file that has the function features.
-type featureList file
+// end is where a list gets an element.
+type end int
 
-// with returns the file with a call of a function at the end of the list. All other bytes stay as they are.
-func (l featureList) with(function string) (file, error) { return l.add(function, l.insertLast) }
+const (
+	first end = iota
+	last
+)
 
-// withFirst is like with, but puts the call at the start of the list.
-func (l featureList) withFirst(function string) (file, error) { return l.add(function, l.insertFirst) }
-
-func (l featureList) add(function string, insert func(call string, list *ast.CompositeLit, source *token.File) []byte) (file, error) {
-	positions := token.NewFileSet()
-	parsed, err := parser.ParseFile(positions, l.name, l.content, parser.SkipObjectResolution)
+// addToMain imports a feature in package main, and adds it to the list there. Either may be left from a folder that was deleted.
+func (app *application) addToMain(feature goPackage) error {
+	list, err := app.listIn(".")
 	if err != nil {
-		return file{}, err
+		return err
 	}
-	list := findList(parsed)
-	if list == nil {
-		return file{}, fmt.Errorf("the function features in %s has no list []feature{…} to which %s() could be added", l.name, function)
+	imports := list.syntax.Imports
+	if i := slices.IndexFunc(imports, func(spec *ast.ImportSpec) bool { return importedPath(spec) == feature.importPath() }); i >= 0 {
+		app.change(list.with(list.element(last, importedName(imports[i])+".Feature")))
+		return nil
 	}
-	call := function + "()"
-	if slices.ContainsFunc(list.Elts, func(e ast.Expr) bool { return types.ExprString(e) == call }) {
-		return file(l), nil // the developer has deleted the feature's files, to generate them again
-	}
-	return file{l.name, insert(call, list, positions.File(list.Pos()))}, nil
-}
-
-func (l featureList) insertFirst(call string, list *ast.CompositeLit, source *token.File) []byte {
-	if len(list.Elts) == 0 {
-		return l.insertLast(call, list, source)
-	}
-	first := list.Elts[0].Pos()
-	at, text := source.Offset(first), call+", "
-	if line := source.Line(list.Lbrace); source.Line(first) > line { // a comment above the first feature stays with it
-		at, text = source.Offset(source.LineStart(line+1)), "\t\t"+call+","+lineEnd(l.content)
-	}
-	return slices.Concat(l.content[:at], []byte(text), l.content[at:])
-}
-
-func (l featureList) insertLast(call string, list *ast.CompositeLit, source *token.File) []byte {
-	end := source.Offset(list.Rbrace)
-	before, after := l.content[:end], l.content[end:]
-	lastLine := before[bytes.LastIndexByte(before, '\n')+1:]
-	switch {
-	case len(bytes.TrimSpace(lastLine)) == 0:
-		call = "\t" + call + "," + lineEnd(l.content) + string(lastLine)
-	case len(list.Elts) > 0 && !bytes.HasSuffix(bytes.TrimSpace(before), []byte(",")):
-		call = ", " + call
-	}
-	return slices.Concat(before, []byte(call), after)
-}
-
-func findList(source *ast.File) *ast.CompositeLit {
-	for _, declaration := range source.Decls {
-		if function, ok := declaration.(*ast.FuncDecl); !ok || function.Name.Name != "features" {
-			continue
-		}
-		for node := range ast.Preorder(declaration) {
-			if list, ok := node.(*ast.CompositeLit); ok && list.Type != nil && types.ExprString(list.Type) == "[]feature" {
-				return list
-			}
+	taken := each(imports, importedName)
+	for id := range app.identifiers {
+		if id.folder == "." {
+			taken = append(taken, id.name)
 		}
 	}
+	name := feature.nameAmong(taken)
+	app.change(list.with(list.importOf(feature, name), list.element(last, name+".Feature")))
 	return nil
 }
 
-func lineEnd(content []byte) string {
-	if bytes.Contains(content, []byte("\r\n")) {
-		return "\r\n"
+// addToSite adds an element to the list in package site.
+func (app *application) addToSite(at end, code string) error {
+	list, err := app.listIn(siteFolder)
+	if err == nil {
+		app.change(list.with(list.element(at, code)))
 	}
-	return "\n"
+	return err
+}
+
+// featureList is a list of features in its file.
+type featureList struct {
+	source
+	literal *ast.CompositeLit
+	lines   *token.File
+}
+
+func (app *application) listIn(folder string) (featureList, error) {
+	wanted := `"var features = []site.Feature{…}" in main.go`
+	if folder == siteFolder {
+		wanted = `"func features() []Feature { return []Feature{…} }" in ` + siteFolder + "/app.go"
+	}
+	if declaring := app.identifiers[identifier{folder, "features"}]; declaring != "" {
+		if list, err := findList(app.current(declaring)); err != nil || list.literal != nil {
+			return list, err
+		}
+	}
+	return featureList{}, fmt.Errorf("the command adds a line to %s, and the application has no such list", wanted)
+}
+
+// findList leaves the literal nil if the file has no list.
+func findList(f file) (featureList, error) {
+	positions := token.NewFileSet()
+	syntax, err := f.parse(positions)
+	if err != nil {
+		return featureList{}, err
+	}
+	list := featureList{source: source{f, syntax}, lines: positions.File(syntax.Pos())}
+	var declaration ast.Node
+	ast.Inspect(syntax, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.FuncDecl:
+			if receiverOf(node)+node.Name.Name == "features" {
+				declaration = node
+			}
+			return false
+		case *ast.ValueSpec:
+			if node.Names[0].Name == "features" {
+				declaration = node
+			}
+			return false
+		}
+		return true
+	})
+	if declaration == nil {
+		return list, nil
+	}
+	for node := range ast.Preorder(declaration) {
+		if literal, ok := node.(*ast.CompositeLit); ok && isListOfFeatures(literal.Type) {
+			list.literal = literal
+			break
+		}
+	}
+	return list, nil
+}
+
+func isListOfFeatures(goType ast.Expr) bool {
+	slice, ok := goType.(*ast.ArrayType)
+	return ok && strings.HasSuffix("."+types.ExprString(slice.Elt), ".Feature")
+}
+
+// insertion is a text for a place in a file. Its lines end with "\n".
+type insertion struct {
+	at   token.Pos
+	text string
+}
+
+// with returns the file with insertions, which are in the order of their places. All other bytes stay as they are, except that a
+// formatted file stays formatted.
+func (l featureList) with(insertions ...insertion) file {
+	lineEnd := "\n"
+	if bytes.Contains(l.content, []byte("\r\n")) {
+		lineEnd = "\r\n"
+	}
+	content := l.content
+	for _, next := range slices.Backward(insertions) {
+		at := l.lines.Offset(next.at)
+		content = slices.Concat(content[:at], []byte(strings.ReplaceAll(next.text, "\n", lineEnd)), content[at:])
+	}
+	if bytes.Equal(formatted(l.content, lineEnd), l.content) {
+		content = formatted(content, lineEnd)
+	}
+	return file{l.name, content}
+}
+
+// formatted returns what gofmt makes of some code, or the code itself if that fails.
+func formatted(code []byte, lineEnd string) []byte {
+	result, err := format.Source(starter.WithUnixLines(code))
+	if err != nil {
+		return code
+	}
+	return bytes.ReplaceAll(result, []byte("\n"), []byte(lineEnd))
+}
+
+// element returns what adds some code to the list. That is nothing if the list has it.
+func (l featureList) element(at end, code string) insertion {
+	list := l.literal
+	indent := l.indentOf(list.Lbrace)
+	line := indent + "\t" + code + ",\n"
+	switch {
+	case slices.ContainsFunc(list.Elts, func(e ast.Expr) bool { return types.ExprString(e) == code }):
+		return insertion{at: list.Rbrace}
+	case at == first && len(list.Elts) > 0 && l.line(list.Elts[0].Pos()) == l.line(list.Lbrace):
+		return insertion{list.Elts[0].Pos(), code + ", "}
+	case at == first && len(list.Elts) > 0: // a comment above the first feature stays with it
+		return insertion{l.lines.LineStart(l.line(list.Lbrace) + 1), line}
+	case l.beginsLine(list.Rbrace):
+		return insertion{l.startOfLine(list.Rbrace), line}
+	case len(list.Elts) > 0:
+		return insertion{list.Elts[len(list.Elts)-1].End(), ", " + code}
+	}
+	return insertion{list.Rbrace, "\n" + line + indent}
+}
+
+// importOf returns what imports a feature among the application's own packages, in the order of gofmt.
+func (l featureList) importOf(feature goPackage, name string) insertion {
+	for _, spec := range l.syntax.Imports {
+		if other := importedPath(spec); strings.HasPrefix(other, feature.Module+"/") && other > feature.importPath() && l.beginsLine(spec.Pos()) {
+			return insertion{l.startOfLine(spec.Pos()), l.indentOf(spec.Pos()) + feature.importAs(name) + "\n"}
+		}
+	}
+	return insertion{l.syntax.Name.End(), "\n\nimport " + feature.importAs(name)}
+}
+
+func (l featureList) line(at token.Pos) int              { return l.lines.PositionFor(at, false).Line }
+func (l featureList) startOfLine(at token.Pos) token.Pos { return l.lines.LineStart(l.line(at)) }
+
+func (l featureList) beginsLine(at token.Pos) bool {
+	return int(at-l.startOfLine(at)) == len(l.indentOf(at))
+}
+
+// indentOf returns the space with which the line of a place begins.
+func (l featureList) indentOf(at token.Pos) string {
+	rest := l.content[l.lines.Offset(l.startOfLine(at)):]
+	return string(rest[:len(rest)-len(bytes.TrimLeft(rest, " \t"))])
 }

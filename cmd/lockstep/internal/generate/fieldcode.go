@@ -13,8 +13,11 @@ import (
 func (f *field) expand(piece string) string {
 	return os.Expand(piece, func(placeholder string) string {
 		switch placeholder {
-		case "one": // product
-			return f.of.One.Local()
+		case "variable": // category, and lineCategory in a line
+			if f.of.parent != nil {
+				return f.of.OfLine(f.Name.Exported())
+			}
+			return f.Name.Local()
 		case "words": // category
 			return f.Name.Words()
 		case "Name": // Category
@@ -25,9 +28,9 @@ func (f *field) expand(piece string) string {
 			return f.Column().Exported()
 		case "target": // categories
 			return string(f.Target.Table)
-		case "values": // productCategoryChoices
+		case "values": // categoryChoices
 			return f.Variable()
-		case "choices": // productCategoryChoices.In(team)
+		case "choices": // categoryChoices.In(team)
 			return f.choices()
 		case "head": // "Category", "category"
 			return f.Head()

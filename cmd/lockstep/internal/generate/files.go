@@ -16,6 +16,7 @@ type file struct {
 }
 
 func (f file) isMigration() bool { return strings.HasPrefix(f.name, "migrations/") }
+func (f file) isTest() bool      { return strings.HasSuffix(f.name, "_test.go") }
 
 // withMigrationsLast orders files for writing, because "make dev" applies a migration as soon as it exists.
 func withMigrationsLast(files []file) []file {
@@ -89,9 +90,7 @@ func (c *creations) createBeside(path string, content []byte) (file, error) {
 
 // create fails if the file exists.
 func (c *creations) create(path string, content []byte, mode fs.FileMode) error {
-	if os.Mkdir(filepath.Dir(path), 0o777) == nil { // otherwise the folder exists, or OpenFile fails too
-		*c = append(*c, filepath.Dir(path))
-	}
+	c.createFolder(filepath.Dir(path))
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
 		return err
@@ -99,6 +98,17 @@ func (c *creations) create(path string, content []byte, mode fs.FileMode) error 
 	*c = append(*c, path)
 	_, err = f.Write(content)
 	return errors.Join(err, f.Close())
+}
+
+// createFolder also creates the folders above. It reports no error, because a file in that folder then fails too.
+func (c *creations) createFolder(path string) {
+	if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) || path == filepath.Dir(path) {
+		return
+	}
+	c.createFolder(filepath.Dir(path))
+	if os.Mkdir(path, 0o777) == nil {
+		*c = append(*c, path)
+	}
 }
 
 func (c *creations) undo() error {

@@ -4,10 +4,11 @@
 //	lockstep generate --actor auction
 //
 // It reads the application's Go code and its migrations, without compiling or running either. It then renders the files of the folder
-// templates in memory, and compares what they declare and use with what the application has. Only then does it write.
+// templates in memory, and compares what they register and use with what the application has. Only then does it write.
 // The first command with --team also copies the files of teams (teams.go). With --table, it also reads a database (existing.go).
 //
-// The generated code uses package table, and the starter's packages ui and value. docs/reference/generate.md describes the result.
+// Each feature gets a package of its own below features (package.go), and a line in main.go (features.go). Its code uses package table,
+// and the starter's packages site, ui and value. docs/reference/generate.md describes the result.
 package generate
 
 import (
@@ -47,8 +48,8 @@ flags:
 // addition is a feature that is ready to be written.
 type addition struct {
 	files   []file
-	changed []file   // of the application, with their new contents
-	feature string   // the function for the list of features
+	changed []file // of the application, with their new contents
+	feature goPackage
 	path    string   // of its page
 	notes   []string // what the command has decided, such as who gets access
 }
@@ -92,7 +93,6 @@ func (app *application) plan(today fs.FS, request request) (addition, error) {
 		return addition{}, err
 	}
 	added.files = withMigrationsLast(slices.Concat(teams.files, added.files))
-	added.changed = append(added.changed, teams.changed...)
 	added.notes = slices.Concat(teams.notes, []string{""}, added.notes)
 	return added, nil
 }
@@ -109,12 +109,14 @@ func (app *application) planFeature(today fs.FS, request request) (addition, err
 	if err := app.checkStarter(today, slices.Concat(app.pending, added.files)); err != nil {
 		return addition{}, err
 	}
-	if err := app.checkCollisions(added.files); err != nil {
+	if err := app.checkCollisions(added); err != nil {
 		return addition{}, err
 	}
-	list, err := app.features.with(added.feature)
-	added.changed = append(added.changed, list)
-	return added, err
+	if err := app.addToMain(added.feature); err != nil {
+		return addition{}, err
+	}
+	added.changed = append(added.changed, app.changed...) // main.go is the last, because with it "make dev" builds the feature
+	return added, nil
 }
 
 func (a addition) report() string {

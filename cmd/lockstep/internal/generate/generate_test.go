@@ -311,21 +311,6 @@ func TestFailedWriteLeavesNothing(t *testing.T) {
 	}
 }
 
-func TestFeatureIsAddedToAnyList(t *testing.T) {
-	const start = "package main\nfunc features() []feature { return []feature"
-	for list, want := range map[string]string{
-		"{}":                    "{b()}",
-		"{a()}":                 "{a(), b()}",
-		"{a(), b()}":            "{a(), b()}",
-		"{\n\t\ta(), // }\n\t}": "{\n\t\ta(), // }\n\t\tb(),\n\t}",
-	} {
-		got, err := featureList{"app.go", []byte(start + list + "}")}.with("b")
-		if err != nil || string(got.content) != start+want+"}" {
-			t.Errorf("%s becomes %s, %v", list, got.content, err)
-		}
-	}
-}
-
 func TestReferenceFollowsHandWrittenMigrations(t *testing.T) {
 	f := newFolder(t)
 	f.write("migrations/9_shops.sql", "\uFEFF-- +goose Up\r\n"+`/* CREATE TABLE ghosts (id text); */

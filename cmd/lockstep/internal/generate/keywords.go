@@ -6,7 +6,7 @@ import (
 )
 
 // sqlKeywords are the words that SQLite or PostgreSQL does not accept as the name of a table or a column without quotes, and the hidden
-// columns of both. Go's keywords are no problem, because each generated identifier has a capital letter.
+// columns of both. Go's keywords are no problem, because each generated identifier for a field has a capital letter.
 var sqlKeywords = strings.Fields(`
 	add all alter analyse analyze and any array as asc asymmetric authorization autoincrement between binary both case cast check cmax cmin
 	collate collation column commit concurrently constraint create cross ctid current_catalog current_date current_role current_schema

@@ -72,21 +72,21 @@ var kinds = []kind{
 		name: "string", otherwise: "str varchar char uuid", goType: "string", sqlType: "text",
 		fieldtags: "line,search", order: byText, unique: "replace(lower($column), '’', '''')", isWide: true,
 		required: code{
-			check: `isText(in.$Field, 200), "length", "Enter 1 to 200 characters."`,
+			check: `site.IsText(in.$Field, 200), "length", "Enter 1 to 200 characters."`,
 			cell:  `@c.Text($head, row.$Name)`,
 			input: `@ui.TextField($input, row.$Field$required`,
 		},
-		optional: code{check: `isOptionalText(in.$Field, 200), "length", "Enter at most 200 characters."`},
+		optional: code{check: `site.IsOptionalText(in.$Field, 200), "length", "Enter at most 200 characters."`},
 		sample:   textSample("Sample NN"),
 	},
 	{
 		name: "text", otherwise: "textarea longtext", goType: "string", sqlType: "text",
 		fieldtags: "text,search", isWide: true,
 		required: code{
-			check: `isText(in.$Field, 5000), "length", "Enter 1 to 5,000 characters."`,
+			check: `site.IsText(in.$Field, 5000), "length", "Enter 1 to 5,000 characters."`,
 			input: `@ui.TextArea($input, row.$Field$required`,
 		},
-		optional: code{check: `isOptionalText(in.$Field, 5000), "length", "Enter at most 5,000 characters."`},
+		optional: code{check: `site.IsOptionalText(in.$Field, 5000), "length", "Enter at most 5,000 characters."`},
 		sample:   textSample("Sample NN"),
 	},
 	{
@@ -160,7 +160,7 @@ var kinds = []kind{
 	},
 	{
 		name: "enum", otherwise: "select choice", parse: (*field).parseValues, goType: "string", sqlType: "text",
-		order: byPosition, values: "$one${Name}Values", filter: "$filter",
+		order: byPosition, values: "${variable}Values", filter: "$filter",
 		required: code{
 			check: `slices.Contains($values, in.$Field), "unknown", "Choose the $words."`,
 			cell:  "@c.Cell($head) {\n\t\t@ui.Badge($values, row.$Name)\n\t}",
@@ -172,7 +172,7 @@ var kinds = []kind{
 	},
 	{
 		name: "references", otherwise: "ref belongs_to fk", parse: (*field).parseTarget, goType: "string", sqlType: "text", empty: nullText,
-		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", values: "$one${Name}Choices", isWide: true,
+		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", values: "${variable}Choices", isWide: true,
 		required: code{
 			check: `in.$Field != "", "missing", "Choose the $words."`,
 			cell:  `@c.Text($head, value.Reference(row.$Field, row.$Name))`,
@@ -185,7 +185,7 @@ var kinds = []kind{
 		required: code{
 			check: `in.$Field.Key != "", "missing", "Choose a file."`,
 			cell:  `@c.File($label, row.$Field, $file)`,
-			input: `@ui.FileField($input, row.$Field, $file, ${one}Rows.FileLimit("$column")$required`,
+			input: `@ui.FileField($input, row.$Field, $file, Rows.FileLimit("$column")$required`,
 		},
 		fixture: sample{SQL: "NULL"},
 	},

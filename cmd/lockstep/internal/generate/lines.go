@@ -12,6 +12,9 @@ import (
 // lineColumns are those that a line has besides standardColumns and the id of its parent.
 var lineColumns = []string{"position"}
 
+// takenByResources are the names that a line cannot have in Go, because each resource has such a type or variable, or liveTable.
+var takenByResources = strings.Fields("Row Rows List One Filter Add Edit Delete MayUse Feature Live")
+
 // cutLines separates lines.price:money into lines and price:money. It reports whether the field's name has a dot.
 func cutLines(typed string) (slice, field string, found bool) {
 	typedName, _, _ := strings.Cut(typed, ":")
@@ -37,7 +40,7 @@ func (r *resource) linesNamed(typed string) (*resource, error) {
 	case len(lines.Many) > maxName:
 		return nil, fmt.Errorf("the table %s would have %d characters, and the limit is %d", lines.Many, len(lines.Many), maxName)
 	case slices.Contains(standardColumns, string(slice)) || slices.Contains(r.members(), slice.Exported()):
-		return nil, fmt.Errorf("the struct %s would have %s twice: choose another name", r.One.Exported(), slice.Exported())
+		return nil, fmt.Errorf("the struct %s would have %s twice: choose another name", r.RowType(), slice.Exported())
 	}
 	r.Lines = append(r.Lines, lines)
 	return lines, lines.checkNames()
@@ -64,6 +67,25 @@ func (r *resource) ParentColumn() name { return r.parent.One + "_id" }
 
 // LineWords returns what users call one line: "line".
 func (r *resource) LineWords() string { return r.Slice.singular().Words() }
+
+// RowType returns the name of the struct: Row, or Line for the slice lines.
+func (r *resource) RowType() string {
+	if r.parent == nil {
+		return "Row"
+	}
+	return r.lineName().Exported()
+}
+
+// OfLine returns the name of something that belongs to these lines: lineRows.
+func (r *resource) OfLine(thing string) string { return r.lineName().Local() + thing }
+
+func (r *resource) lineName() name {
+	one := r.Slice.singular()
+	if slices.Contains(takenByResources, one.Exported()) {
+		return one + "_line"
+	}
+	return one
+}
 
 // withLines returns the resource and its lines.
 func (r *resource) withLines() []*resource { return append([]*resource{r}, r.Lines...) }

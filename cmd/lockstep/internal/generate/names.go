@@ -2,8 +2,6 @@ package generate
 
 import (
 	"fmt"
-	"go/build"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -85,17 +83,6 @@ func (n name) singular() name { return n.inflect(inflection.Singular) }
 func (n name) inflect(change func(string) string) name {
 	last := strings.LastIndex(string(n), "_") + 1
 	return n[:last] + name(change(string(n[last:])))
-}
-
-// fileStem returns the name of a file without its ending. It has no underscores if the go command would give them a meaning, as in
-// time_windows.go or blood_test.go.
-func (n name) fileStem() string {
-	nowhere := build.Context{OpenFile: func(string) (io.ReadCloser, error) { return io.NopCloser(strings.NewReader("package main")), nil }}
-	stem := string(n)
-	if isPortable, _ := nowhere.MatchFile("", stem+".go"); isPortable && !strings.HasSuffix(stem, "_test") && !strings.HasSuffix(stem, "_templ") {
-		return stem
-	}
-	return strings.ReplaceAll(stem, "_", "")
 }
 
 func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }

@@ -4,13 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"go/types"
 	"io/fs"
 	"maps"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -41,17 +41,14 @@ func (app *application) checkStarter(today fs.FS, files []file) error {
 	inApplication, readErr := resolve(positions, os.DirFS(app.folder), code, app.module)
 
 	missing := map[string][]string{} // by the starter's file
-	for _, parsed := range code {
-		for node := range ast.Preorder(parsed) {
+	for _, s := range code {
+		for node := range ast.Preorder(s.syntax) {
 			id, _ := node.(*ast.Ident)
 			if needed := inStarter[id]; needed != nil && needed.Pos() >= endOfCode && inApplication[id] == nil {
-				source := positions.File(needed.Pos()).Name()
-				missing[source] = append(missing[source], id.Name)
+				declaring := positions.File(needed.Pos()).Name()
+				missing[declaring] = append(missing[declaring], id.Name)
 			}
 		}
-	}
-	if app.features.name == "" {
-		missing["app.go"] = append(missing["app.go"], "features")
 	}
 	if len(missing) == 0 {
 		return nil
@@ -61,14 +58,31 @@ func (app *application) checkStarter(today fs.FS, files []file) error {
 	}
 	var list strings.Builder
 	advice := app.howToGetTeams(starters.Teams)
-	for _, source := range slices.Sorted(maps.Keys(missing)) {
-		slices.Sort(missing[source])
-		fmt.Fprintf(&list, "  %s: %s\n", source, strings.Join(slices.Compact(missing[source]), ", "))
-		if starters.Teams.Files[source] == nil {
+	for _, declaring := range slices.Sorted(maps.Keys(missing)) {
+		slices.Sort(missing[declaring])
+		fmt.Fprintf(&list, "  %s: %s\n", declaring, strings.Join(slices.Compact(missing[declaring]), ", "))
+		if starters.Teams.Files[declaring] == nil {
 			advice = app.howToGet(starters.Main)
 		}
 	}
 	return fmt.Errorf("the new code uses these names of the starter, which this application lacks:\n%s%s", &list, advice)
+}
+
+// checkLayout returns an error if the application has no package site, as one of release 0.5 or 0.6 before its update.
+func (app *application) checkLayout() error {
+	if _, err := os.Stat(filepath.Join(app.folder, siteFolder)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if _, err := starter.Of(os.DirFS(app.folder)); errors.Is(err, starter.ErrUnknown) {
+		return fmt.Errorf("the new code needs the starter's packages, such as %s.\n%s", siteFolder, app.howToStartAgain())
+	}
+	return fmt.Errorf("the new code needs the package %s.\n%s", siteFolder, adviceToUpdate)
+}
+
+const adviceToUpdate = `The application has an earlier starter. Run "go tool lockstep update" first`
+
+func (app *application) howToStartAgain() string {
+	return fmt.Sprintf(`"go tool lockstep new %s ../next" creates them, and Lockstep's docs/reference/generate.md has the steps`, app.module)
 }
 
 // filesGotFrom returns today's files of teams, if an earlier command has added teams to the application.
@@ -87,12 +101,12 @@ func (app *application) filesGotFrom(teams starter.Starter) []file {
 func (app *application) howToGet(today starter.Starter) string {
 	own, err := starter.Of(os.DirFS(app.folder))
 	if errors.Is(err, starter.ErrUnknown) {
-		return fmt.Sprintf(`"go tool lockstep new %s ../next" creates them, and Lockstep's docs/reference/generate.md has the steps`, app.module)
+		return app.howToStartAgain()
 	}
 	if own.Revision >= today.Revision {
 		return fmt.Sprintf(`They were deleted or renamed. "go tool lockstep new %s ../next" creates files from which you can copy them`, app.module)
 	}
-	return `The application has an earlier starter. Run "go tool lockstep update" first`
+	return adviceToUpdate
 }
 
 // howToGetTeams says how the application gets missing parts of today's files of teams.
@@ -100,16 +114,23 @@ func (app *application) howToGetTeams(today starter.Starter) string {
 	if own, err := starter.TeamsOf(os.DirFS(app.folder)); err != nil || own.Revision < today.Revision {
 		return `The application has earlier files of teams. Run "go tool lockstep update" first`
 	}
-	return fmt.Sprintf(`They were deleted or renamed. "unzip -p %s files/team.go" prints a file as you got it.`+"\n"+
-		"If you have deleted all files of teams to begin again, delete %[1]s too", starter.TeamsRecordFile)
+	return fmt.Sprintf(`They were deleted or renamed. "unzip -p %s files/%s/team.go" prints a file as you got it.`+"\n"+
+		"If you have deleted all files of teams to begin again, delete %[1]s too", starter.TeamsRecordFile, siteFolder)
 }
 
-// resolve returns what each identifier refers to, if code is added to the package main of a module with one of these paths. It reads no
+// resolve returns what each identifier of some code refers to, if that is added to a module with one of these paths. It reads no
 // other module, so it needs no compiler, and leaves the names of other modules unresolved. The error names the files that it has left out.
-func resolve(positions *token.FileSet, module fs.FS, code []*ast.File, paths ...string) (map[*ast.Ident]types.Object, error) {
-	s := &sourceImporter{positions: positions, module: module, paths: paths, packages: map[string]*types.Package{}}
+func resolve(positions *token.FileSet, module fs.FS, code []source, paths ...string) (map[*ast.Ident]types.Object, error) {
+	s := &sourceImporter{positions: positions, module: module, added: code, paths: paths, packages: map[string]*types.Package{}}
 	info := &types.Info{Uses: map[*ast.Ident]types.Object{}}
-	s.check(".", code, info)
+	isChecked := map[[2]string]bool{}
+	for _, added := range code {
+		folder, packageName := path.Dir(added.name), added.syntax.Name.Name
+		if key := [2]string{folder, packageName}; !isChecked[key] {
+			isChecked[key] = true
+			s.check(folder, func(other source) bool { return other.syntax.Name.Name == packageName }, info)
+		}
+	}
 	return info.Uses, s.err
 }
 
@@ -117,6 +138,7 @@ func resolve(positions *token.FileSet, module fs.FS, code []*ast.File, paths ...
 type sourceImporter struct {
 	positions *token.FileSet
 	module    fs.FS
+	added     []source // count as files of the module
 	paths     []string
 	packages  map[string]*types.Package // by folder
 	err       error
@@ -131,60 +153,24 @@ func (s *sourceImporter) Import(importPath string) (*types.Package, error) {
 		}
 		if _, isKnown := s.packages[folder]; !isKnown {
 			s.packages[folder] = nil // ends a cycle of imports
-			s.packages[folder] = s.check(folder, nil, nil)
+			s.packages[folder] = s.check(folder, source.isImported, nil)
 		}
 		return s.packages[folder], nil
 	}
 	return nil, fs.ErrNotExist
 }
 
-func (s *sourceImporter) check(folder string, code []*ast.File, info *types.Info) *types.Package {
-	entries, _ := fs.ReadDir(s.module, folder) // a missing folder declares nothing
-	for _, entry := range entries {
-		isImportedTest := folder != "." && strings.HasSuffix(entry.Name(), "_test.go")
-		if entry.IsDir() || !isSource(entry.Name()) || isImportedTest {
-			continue
-		}
-		parsed, err := s.parse(path.Join(folder, entry.Name()))
-		s.err = errors.Join(s.err, err)
-		if err == nil && (folder == ".") == (parsed.Name.Name == "main") { // a package can have a program for go:generate beside it
-			code = append(slices.Clip(code), parsed)
+// check returns the package that some files of a folder make. Without info, it skips the bodies of functions.
+func (s *sourceImporter) check(folder string, belongs func(source) bool, info *types.Info) *types.Package {
+	stored, err := readSources(s.positions, s.module, folder)
+	s.err = errors.Join(s.err, err)
+	var code []*ast.File
+	for _, each := range slices.Concat(s.added, stored) {
+		if path.Dir(each.name) == folder && belongs(each) {
+			code = append(code, each.syntax)
 		}
 	}
 	config := types.Config{Importer: s, IgnoreFuncBodies: info == nil, Error: func(error) {}}
 	checked, _ := config.Check(folder, s.positions, code, info) // each import of another module is an error
 	return checked
-}
-
-func (s *sourceImporter) parse(name string) (*ast.File, error) {
-	content, err := fs.ReadFile(s.module, name)
-	if err != nil {
-		return nil, err
-	}
-	return file{name, content}.parse(s.positions)
-}
-
-// parseSources returns the syntax of those files that have code that people write.
-func parseSources(positions *token.FileSet, files []file) ([]*ast.File, error) {
-	var code []*ast.File
-	for _, f := range files {
-		if !isSource(f.name) {
-			continue
-		}
-		parsed, err := f.parse(positions)
-		if err != nil {
-			return nil, err
-		}
-		code = append(code, parsed)
-	}
-	return code, nil
-}
-
-// parse returns the syntax of a Go file, or of the code of a template.
-func (f file) parse(positions *token.FileSet) (*ast.File, error) {
-	code, err := f.goCode()
-	if err != nil {
-		return nil, err
-	}
-	return parser.ParseFile(positions, f.name, code, parser.SkipObjectResolution)
 }

@@ -11,10 +11,13 @@ import (
 // parentPage is the page of another table's rows, on which a resource has a list.
 type parentPage struct {
 	One, Many name
+	IsInSite  bool // the page is a method in package site, as release 0.6 has generated it
 }
 
 // IDParameter returns the name of a row's id in the routes.
 func (p parentPage) IDParameter() string { return string(p.One) + "_id" }
+
+func (p parentPage) method() string { return "show" + p.One.Exported() }
 
 // placeUnder follows one flag --under.
 func (r *resource) placeUnder(app *application, typed name) error {
@@ -41,13 +44,16 @@ func (r *resource) placeUnder(app *application, typed name) error {
 		f.Page = app.pageOfExisting(f)
 	}
 	if table == r.TableName() && r.HasPage {
-		f.Page = &parentPage{r.One, r.Many}
+		f.Page = &parentPage{One: r.One, Many: r.Many}
 	}
 	if f.Page == nil && r.Existing != nil {
 		return fmt.Errorf("the rows of %s have no page with the id in %s: give that table a screen with --page first", table, f.stored.column.Name)
 	}
 	if f.Page == nil {
 		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page, or add it as \"Pages and tabs\" in docs/reference/generate.md says", table)
+	}
+	if f.Page.IsInSite {
+		return app.offerPage(*f.Page)
 	}
 	return nil
 }
@@ -76,11 +82,23 @@ func (app *application) pageOf(route string, table name) *parentPage {
 	for c := range app.claims {
 		parameter, isBelow := strings.CutPrefix(string(c), strings.TrimSuffix(string(pageRoute(route+"/{")), `"`))
 		one, isID := strings.CutSuffix(parameter, `_id}"`)
-		if isBelow && isID && app.claims[identifier("app.show"+name(one).Exported())] != "" {
-			return &parentPage{name(one), table}
+		if !isBelow || !isID {
+			continue
+		}
+		page := &parentPage{One: name(one), Many: table}
+		if page.IsInSite = app.siteDeclares("App." + page.method()); page.IsInSite || app.claims[rowPage(table)] != "" {
+			return page
 		}
 	}
 	return nil
+}
+
+// offerPage lets other packages find a page that is in package site, unless they can already.
+func (app *application) offerPage(page parentPage) error {
+	if app.claims[rowPage(page.Many)] != "" {
+		return nil
+	}
+	return app.addToSite(last, fmt.Sprintf("{RowPages: RowPages{%q: (*App).%s}}", page.Many, page.method()))
 }
 
 // Under returns the references whose rows have the list on their pages.
@@ -111,7 +129,7 @@ func (f *field) AddressUnder() string {
 // IDParameter returns the name of a row's id in the routes. With a page, it must differ from the ids in the lists on that page.
 func (r *resource) IDParameter() string {
 	if r.HasPage {
-		return parentPage{r.One, r.Many}.IDParameter()
+		return parentPage{One: r.One}.IDParameter()
 	}
 	return "id"
 }
@@ -129,7 +147,7 @@ func (r *resource) ListRoute(suffix string) string {
 
 // ListHandler returns the function that renders the page of the list. A list that is served several times has it in the variable show.
 func (r *resource) ListHandler() string {
-	return "show" + textIf(len(r.Under()) == 0, r.Many.Exported())
+	return "show" + textIf(len(r.Under()) == 0, "List")
 }
 
 // Address returns the code for the address of the list with the filter f, followed by a text and by the values of more code.
@@ -148,7 +166,7 @@ func (r *resource) AddressIn(team, suffix string, more ...string) string {
 // inTeam returns the code for an address from that of its team and of its parts.
 func (r *resource) inTeam(team string, parts ...string) string {
 	if r.IsTeam {
-		return team + ".path(" + strings.Join(parts, "+") + ")"
+		return team + ".Path(" + strings.Join(parts, "+") + ")"
 	}
 	return strings.Join(parts, "+")
 }

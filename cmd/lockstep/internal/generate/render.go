@@ -8,11 +8,10 @@ import (
 	"go/format"
 	"go/token"
 	"go/types"
-	"strings"
+	"path"
 	"sync"
 	"text/template"
 
-	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
@@ -22,14 +21,10 @@ var templateFiles embed.FS
 // templates have their actions in <% and %>, because templ uses double braces itself.
 var templates = template.Must(template.New("").Delims("<%", "%>").ParseFS(templateFiles, "templates/*"))
 
-// renderCode returns the code of a feature from the three templates whose names begin with a prefix. What templ generates comes first,
-// because "make dev" would write that file as soon as it sees the template.
-func renderCode(prefix, stem string, data any) ([]file, error) {
-	return renderFiles(stem, data, prefix, prefix)
-}
-
-// renderFiles is renderCode with another prefix for the template of the test.
-func renderFiles(stem string, data any, prefix, testPrefix string) ([]file, error) {
+// render returns the files of the package from the templates whose names begin with a prefix, or with another for the test. What templ
+// generates comes first, because "make dev" would write that file as soon as it sees the template.
+func (p goPackage) render(data any, prefix, testPrefix string) ([]file, error) {
+	stem := path.Join(p.folder(), p.Package)
 	var files []file
 	for _, ending := range []string{".templ", ".go", "_test.go"} {
 		if ending == "_test.go" {
@@ -75,7 +70,7 @@ func (f *file) dropUnusedImports() error {
 		}
 	}
 	for _, imported := range parsed.Imports {
-		if !used[starter.NameOf(strings.Trim(imported.Path.Value, `"`))] {
+		if !used[importedName(imported)] {
 			f.content = bytes.Replace(f.content, []byte("\t"+imported.Path.Value+"\n"), nil, 1)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 // resource is a table with its list and forms. The templates get it as their data.
 type resource struct {
 	access
-	Module    string
+	goPackage
 	One, Many name
 	Fields    []*field
 	Lines     []*resource
@@ -44,7 +44,7 @@ func planResource(app *application, request request) (addition, error) {
 	if err := app.checkTeamPage(request); err != nil {
 		return addition{}, err
 	}
-	files, err := renderCode("resource", r.Many.fileStem(), r)
+	files, err := r.render(r, "resource", "resource")
 	if err != nil {
 		return addition{}, err
 	}
@@ -66,11 +66,11 @@ func planResource(app *application, request request) (addition, error) {
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
-	return addition{files: files, feature: r.One.Local() + "Feature", path: r.wayTo(r.Path(), r.Many), notes: notes}, nil
+	return addition{files: files, feature: r.goPackage, path: r.wayTo(r.Path(), r.Many), notes: notes}, nil
 }
 
 func newResource(app *application, request request, tables schema) (*resource, error) {
-	r := &resource{access: request.access, Module: app.module, Many: request.name, HasPage: request.hasPage, tables: tables}
+	r := &resource{access: request.access, goPackage: app.packageFor(request.name), Many: request.name, HasPage: request.hasPage, tables: tables}
 	r.One = cmp.Or(request.singular, r.Many.singular())
 	if err := r.checkNames(); err != nil {
 		return nil, err
@@ -178,7 +178,7 @@ func (r *resource) checkField(f *field) error {
 	}
 	for _, member := range f.members() {
 		if slices.Contains(r.members(), member) {
-			return fmt.Errorf("the struct %s would have %s twice: %s", r.One.Exported(), member, instead)
+			return fmt.Errorf("the struct %s would have %s twice: %s", r.RowType(), member, instead)
 		}
 	}
 	return nil

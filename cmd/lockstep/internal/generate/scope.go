@@ -18,8 +18,8 @@ type scope struct {
 }
 
 var (
-	ownerScope = &scope{Column: "owner", Noun: "Owner", variable: "perOwner", inTemplate: "ownerOf(ctx)", table: "users"}
-	teamScope  = &scope{Column: "team_id", Noun: "Team", variable: "perTeam", inTemplate: "team", table: "teams"}
+	ownerScope = &scope{Column: "owner", Noun: "Owner", variable: "site.PerOwner", inTemplate: "site.OwnerOf(ctx)", table: "users"}
+	teamScope  = &scope{Column: "team_id", Noun: "Team", variable: "site.PerTeam", inTemplate: "team", table: "teams"}
 )
 
 // teamRoutes begins the routes of a team's pages.
@@ -44,11 +44,11 @@ func (a access) ScopeVariable() string {
 	if s := a.Scope(); s != nil {
 		return s.variable
 	}
-	return "sharedByAll"
+	return "site.SharedByAll"
 }
 
 // ScopeType returns the type of the ids in that scope.
-func (a access) ScopeType() string { return cmp.Or(textIf(a.IsTeam, "TeamID"), "string") }
+func (a access) ScopeType() string { return cmp.Or(textIf(a.IsTeam, "site.TeamID"), "string") }
 
 // Route returns the router's pattern for the path of a feature.
 func (a access) Route(path string) string { return textIf(a.IsTeam, teamRoutes) + path }
@@ -74,7 +74,7 @@ func (a access) wayTo(path string, feature name) string {
 // hasTeams reports whether the application has the starter's teams, and not only a table of that name. Their code counts even without
 // their record, because a team's table must never pass for a shared one.
 func (app *application) hasTeams() bool {
-	return !app.lacksTeams() || app.claims[identifier("TeamID")] != "" && app.claims[identifier("forMembers")] != ""
+	return !app.lacksTeams() || app.siteDeclares("TeamID") && app.siteDeclares("ForMembers")
 }
 
 // checkTeamPage returns an error if a request adds a page to teams, and the application has a route at or below it.

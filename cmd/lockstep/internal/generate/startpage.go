@@ -1,43 +1,42 @@
 package generate
 
 import (
+	"bytes"
 	"fmt"
 	"go/ast"
-	"go/token"
 	"go/types"
 	"regexp"
+	"slices"
 	"strings"
 )
 
-// chatAtStart matches the constant of the example chat while the chat is the start page.
-var chatAtStart = regexp.MustCompile(`(?m)^((?:const|\t)\s*chatPath\s*=\s*)"/"`)
+// chatFiles have the example chat: the first in a new application, and the second in one that began with release 0.5 or 0.6.
+var chatFiles = []string{"features/chat/chat.go", "internal/site/chat.go"}
 
-func pageRoute(path string) claim { return claim(fmt.Sprintf("the route GET %q", path)) }
+// chatPath matches the constant with the address of the example chat. Its groups are the start, the name and the address.
+var chatPath = regexp.MustCompile(`(?m)^((?:const|\t)\s*((?:chat)?Path)\s*=\s*)"([^"]*)"`)
 
 // planStartPage moves the example chat to /chat, so that the start page can lead to a team. Any other feature keeps the start page.
-func (app *application) planStartPage() (changed []file, notes []string, err error) {
+func (app *application) planStartPage() (notes []string, err error) {
 	start := "The start page leads to a team."
-	for _, source := range app.sources {
-		if source.name == "chat.go" && chatAtStart.Match(source.content) {
+	for _, s := range app.sources {
+		found := chatPath.FindSubmatch(s.content)
+		isChat := slices.Contains(chatFiles, s.name) && found != nil
+		switch {
+		case isChat && string(found[3]) == "/":
 			if other := app.claims[pageRoute("/chat")]; other != "" {
-				return nil, nil, fmt.Errorf("teams move the example chat to /chat, which %s already has: give chatPath in chat.go a free path", other)
+				return nil, fmt.Errorf("teams move the example chat to /chat, which %s already has: give %s in %s a free path", other, found[2], s.name)
 			}
-			source.content = chatAtStart.ReplaceAll(source.content, []byte(`$1"/chat"`))
-			changed = append(changed, source)
+			app.change(file{s.name, bytes.Replace(s.content, found[0], slices.Concat(found[1], []byte(`"/chat"`)), 1)})
 			notes = append(notes, "The example chat has moved to /chat.")
+		case !s.isTest() && servesStartPage(s.syntax):
+			start = fmt.Sprintf("%s keeps the start page, so users find their teams at /teams.", s.name)
 		}
-		parsed, err := source.parse(token.NewFileSet())
-		if err != nil {
-			return nil, nil, err
-		}
-		if !strings.HasSuffix(source.name, "_test.go") && servesStartPage(parsed) {
-			start = fmt.Sprintf("%s keeps the start page, so users find their teams at /teams.", source.name)
+		if isChat {
+			notes = append(notes, "All users share the example chat, whatever their teams are. Delete it before you deploy.")
 		}
 	}
-	if app.claims[identifier("chatPath")] != "" {
-		notes = append(notes, "All users share the example chat, whatever their teams are. Delete it before you deploy.")
-	}
-	return changed, append([]string{start}, notes...), nil
+	return append([]string{start}, notes...), nil
 }
 
 // servesStartPage reports whether a file has a feature's route GET "/", with that text or with a constant of the file.
@@ -52,7 +51,7 @@ func servesStartPage(source *ast.File) bool {
 	ast.Inspect(source, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
-			return node.Name.Name != "routes" // each feature replaces the start page of app.routes
+			return receiverOf(node)+node.Name.Name != "App.routes" // each feature replaces the start page in there
 		case *ast.CallExpr:
 			function := types.ExprString(node.Fun)
 			found = found || strings.HasSuffix(function, ".Get") && len(node.Args) == 2 && isStart[types.ExprString(node.Args[0])]

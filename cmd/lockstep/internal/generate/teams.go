@@ -36,7 +36,7 @@ func (app *application) planTeams(today fs.FS) (addition, error) {
 	if err := app.checkStarter(today, files); err != nil {
 		return addition{}, err
 	}
-	claims, err := claimsOfTeams(files)
+	code, err := parseSources(token.NewFileSet(), files)
 	if err != nil {
 		return addition{}, err
 	}
@@ -44,27 +44,28 @@ func (app *application) planTeams(today fs.FS) (addition, error) {
 	if err != nil {
 		return addition{}, err
 	}
-	if err := app.checkRoomForTeams(own, files, claims); err != nil {
+	if err := app.checkRoomForTeams(own, files, code); err != nil {
 		return addition{}, err
 	}
 	if err := app.placeMigrations(own, files); err != nil {
 		return addition{}, err
 	}
-	changed, notes, err := app.planStartPage()
+	notes, err := app.planStartPage()
 	if err != nil {
 		return addition{}, err
 	}
-	list, err := app.features.withFirst("teamFeature") // a later feature with the path "/" replaces its start page
-	if err != nil {
+	if err := app.addToSite(first, "teamFeature()"); err != nil { // a later feature with the path "/" replaces its start page
 		return addition{}, err
 	}
-	if list, err = featureList(list).with("membershipFeature"); err != nil {
+	if err := app.addToSite(last, "membershipFeature()"); err != nil {
 		return addition{}, err
 	}
-	app.features, app.pending = featureList(list), files
-	maps.Copy(app.claims, claims)
-	first := "The application now has teams. Commit " + starter.TeamsRecordFile + ` too, because "lockstep update" needs it.`
-	return addition{files: files, changed: changed, notes: append([]string{first}, notes...)}, nil
+	app.pending = files
+	for _, s := range code {
+		app.learn(s)
+	}
+	news := "The application now has teams. Commit " + starter.TeamsRecordFile + ` too, because "lockstep update" needs it.`
+	return addition{files: files, notes: append([]string{news}, notes...)}, nil
 }
 
 // teamFiles returns the record and the files of teams for an application.
@@ -92,21 +93,6 @@ func teamFiles(today fs.FS, module string) ([]file, error) {
 	return files, nil
 }
 
-// claimsOfTeams returns the names that the files of teams take, each with its file.
-func claimsOfTeams(files []file) (map[claim]string, error) {
-	positions := token.NewFileSet()
-	code, err := parseSources(positions, files)
-	claims := map[claim]string{}
-	for _, parsed := range code {
-		for _, c := range claimsOf(parsed) {
-			claims[c] = positions.File(parsed.Pos()).Name()
-		}
-	}
-	delete(claims, pageRoute("/")) // several features can have it, and the last one wins
-	delete(claims, identifier("init"))
-	return claims, err
-}
-
 // relationsOf returns what the migrations among some files create.
 func relationsOf(files []file) relations {
 	names := relations{}
@@ -131,15 +117,15 @@ func (app *application) placeMigrations(own migrations, files []file) error {
 			own.last, _, _ = strings.Cut(path.Base(files[i].name), "_")
 		case !app.appliesLate:
 			return fmt.Errorf("teams bring %s, which the application would refuse after its migration %s: "+
-				"give goose.NewProvider in migrate.go the option goose.WithAllowOutofOrder(true)", f.name, own.last)
+				"give goose.NewProvider in internal/site/migrate.go the option goose.WithAllowOutofOrder(true)", f.name, own.last)
 		}
 	}
 	return nil
 }
 
 // checkRoomForTeams returns an error that lists all files, tables and names of the application that teams need, and says how to rename them.
-func (app *application) checkRoomForTeams(own migrations, files []file, claims map[claim]string) error {
-	taken := app.takenAmong(claims)
+func (app *application) checkRoomForTeams(own migrations, files []file, code []source) error {
+	taken := app.takenAmong(code)
 	for _, f := range files {
 		if _, err := os.Lstat(filepath.Join(app.folder, f.name)); err == nil {
 			taken = append(taken, "the file "+f.name)
@@ -165,23 +151,24 @@ func (app *application) checkRoomForTeams(own migrations, files []file, claims m
 		"Rename yours in all of your code, and run the command again", list, advice)
 }
 
-// takenAmong describes the names of the application that are among the claims of teams, or among their paths.
-func (app *application) takenAmong(claims map[claim]string) []string {
+// takenAmong describes the names of the application that the code of teams needs, or that are among their paths.
+func (app *application) takenAmong(code []source) []string {
 	var taken []string
-	for c, source := range app.claims {
-		if claims[c] != "" || routeOfTeams.MatchString(string(c)) {
-			taken = append(taken, fmt.Sprintf("%s, in %s", c, source))
+	needed := map[claim]bool{}
+	for _, s := range code {
+		for _, c := range s.claims() {
+			needed[c] = c != pageRoute("/") // several features can have it, and the last one wins
+		}
+		for _, id := range s.identifiers() {
+			if other := app.identifiers[id]; other != "" {
+				taken = append(taken, fmt.Sprintf("the identifier %s, in %s", id.name, other))
+			}
+		}
+	}
+	for c, other := range app.claims {
+		if needed[c] || routeOfTeams.MatchString(string(c)) {
+			taken = append(taken, fmt.Sprintf("%s, in %s", c, other))
 		}
 	}
 	return taken
-}
-
-// checkPendingNames returns an error if a file of a feature has the name of one that teams are about to add.
-func (app *application) checkPendingNames(files []file) error {
-	for _, f := range files {
-		if slices.ContainsFunc(app.pending, func(other file) bool { return other.name == f.name }) {
-			return fmt.Errorf("teams have a file %s of their own: choose another name", f.name)
-		}
-	}
-	return nil
 }

@@ -176,18 +176,3 @@ func TestTeamsAskForAnUpdateOfWhatLacksAName(t *testing.T) {
 	f.write(starter.TeamsRecordFile, string(earlier))
 	f.refuses("--team offers name:string", `earlier files of teams. Run "go tool lockstep update"`)
 }
-
-func TestFeatureIsPutFirstInAnyList(t *testing.T) {
-	const start = "package main\nfunc features() []feature { return []feature"
-	for list, want := range map[string]string{
-		"{}":                              "{b()}",
-		"{a()}":                           "{b(), a()}",
-		"{b(), a()}":                      "{b(), a()}",
-		"{ // x\n\t\t// y\n\t\ta(),\n\t}": "{ // x\n\t\tb(),\n\t\t// y\n\t\ta(),\n\t}",
-	} {
-		got, err := featureList{"app.go", []byte(start + list + "}")}.withFirst("b")
-		if err != nil || string(got.content) != start+want+"}" {
-			t.Errorf("%s becomes %s, %v", list, got.content, err)
-		}
-	}
-}

@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"go/ast"
 	"go/types"
 	"reflect"
@@ -35,17 +36,26 @@ func titlesIn(source *ast.File) map[string]string {
 	return byTable
 }
 
-// existingTablesIn returns the table of each struct whose table.Def has a Key.
+// existingTablesIn returns each table whose table.Def has a Key, by the exported name of one row. That is in the call of table.NewOne,
+// or else it is the name of the struct.
 func existingTablesIn(source *ast.File) map[string]string {
 	tables := map[string]string{}
+	var one string
 	for node := range ast.Preorder(source) {
 		call, isCall := node.(*ast.CallExpr)
 		if !isCall {
 			continue
 		}
-		if found := tableConstructor.FindStringSubmatch(types.ExprString(call.Fun)); found != nil && valueIn(call, "Key") != nil {
+		function := types.ExprString(call.Fun)
+		if found := tableConstructor.FindStringSubmatch(function); found != nil && valueIn(call, "Key") != nil {
 			tables[found[1]] = tableOf(call)
+		} else if function == "table.NewOne" {
+			one = cmp.Or(one, name(firstText(call.Args)).Exported())
 		}
+	}
+	if table := tables["Row"]; table != "" && one != "" {
+		delete(tables, "Row")
+		tables[one] = table
 	}
 	return tables
 }
