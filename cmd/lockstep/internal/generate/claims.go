@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/token"
@@ -82,10 +83,11 @@ func (s source) claims() []claim {
 		return nil
 	}
 	var claims []claim
+	constants := textsIn(s.syntax)
 	for node := range ast.Preorder(s.syntax) {
 		switch node := node.(type) {
 		case *ast.CallExpr:
-			if what, text := registeredBy(node), firstText(node.Args); what != "" && text != "" {
+			if what, text := registeredBy(node, constants); what != "" && text != "" {
 				claims = append(claims, claim(what+" "+strconv.Quote(text)))
 			}
 		case *ast.CompositeLit:
@@ -95,16 +97,28 @@ func (s source) claims() []claim {
 	return claims
 }
 
-// registeredBy says what the first text among the arguments of a call names, or returns "".
-func registeredBy(call *ast.CallExpr) string {
+// textsIn returns the constants and variables that a file declares with a text, by their names.
+func textsIn(syntax *ast.File) map[string]string {
+	texts := map[string]string{}
+	for node := range ast.Preorder(syntax) {
+		if spec, ok := node.(*ast.ValueSpec); ok && len(spec.Values) == 1 {
+			texts[spec.Names[0].Name] = firstText(spec.Values)
+		}
+	}
+	return texts
+}
+
+// registeredBy returns the kind of name that a call registers, and that name. Either is "" if it registers none.
+func registeredBy(call *ast.CallExpr, constants map[string]string) (what, text string) {
 	function, _, _ := strings.Cut(types.ExprString(call.Fun), "[")
-	if strings.HasSuffix(strings.ToLower(function), "listroutes") { // serves a list that is also on other pages
-		return routerMethods["Get"]
+	method, isMethod := call.Fun.(*ast.SelectorExpr)
+	switch {
+	case strings.HasSuffix(strings.ToLower(function), "listroutes"): // serves a list that is also on other pages
+		return routerMethods["Get"], firstText(call.Args)
+	case registrars[function] == "" && isMethod && len(call.Args) > 1: // a route has a handler
+		return routerMethods[method.Sel.Name], cmp.Or(firstText(call.Args[:1]), constants[types.ExprString(call.Args[0])])
 	}
-	if method, ok := call.Fun.(*ast.SelectorExpr); ok && registrars[function] == "" && len(call.Args) > 1 { // a route has a handler
-		return routerMethods[method.Sel.Name]
-	}
-	return registrars[function]
+	return registrars[function], firstText(call.Args)
 }
 
 // rowPagesIn returns the claims of a literal, if that is a site.RowPages.

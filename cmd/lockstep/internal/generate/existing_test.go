@@ -77,12 +77,12 @@ func TestExistingTableGetsAScreenWithoutAMigration(t *testing.T) {
 		changed := f.files()
 		maps.DeleteFunc(changed, func(name, content string) bool { old, existed := before[name]; return existed && old == content })
 
-		want := "app.go testdata/tables.sql tracks.go tracks.templ tracks_templ.go tracks_test.go"
+		want := filesOf("tracks") + " main.go testdata/tables.sql"
 		if got := strings.Join(slices.Sorted(maps.Keys(changed)), " "); got != want {
 			t.Errorf("changed %s, want %s", got, want)
 		}
-		wantWords(t, changed["tracks.go"], `db:"TrackId" fieldtag:"key"`, `db:"\"Unit Price\""`, "in.UnitPrice.Fits(10, 2)", `KeyColumn: "AlbumId"`)
-		wantWords(t, changed["tracks.templ"], `@ui.TextArea("Lyrics"`, `@ui.TextField("Name"`)
+		wantWords(t, changed["features/tracks/tracks.go"], `db:"TrackId" fieldtag:"key"`, `db:"\"Unit Price\""`, "in.UnitPrice.Fits(10, 2)", `KeyColumn: "AlbumId"`)
+		wantWords(t, changed["features/tracks/tracks.templ"], `@ui.TextArea("Lyrics"`, `@ui.TextField("Name"`)
 	})
 }
 
@@ -94,7 +94,7 @@ func TestTablesThatShareAReferredOneDefineItOnce(t *testing.T) {
 		if got := strings.Join(definedTables([]byte(f.files()[definitionsFile])), " "); got != "Artist Album Track" {
 			t.Errorf("the tests get the tables %s", got)
 		}
-		wantWords(t, f.files()["tracks.go"], `"/records/{record_id}/tracks"`)
+		wantWords(t, f.files()["features/tracks/tracks.go"], `"/records/{record_id}/tracks"`)
 		f.refuses("--admin --table Album albums --under artist", "give that table a screen with --page first")
 		f.refuses("--admin reviews record:references", "cannot refer to Album")
 		f.refuses("--admin reviews track:references", "cannot refer to Track")
@@ -105,16 +105,16 @@ func TestSecretIsLeftOutUnlessItIsNamed(t *testing.T) {
 	f := newFolder(t).withSQLite(musicTables)
 	wantWords(t, f.adopt("--shared --table Artist artists"), "api_token is left out, because it looks like a secret")
 	f.adopt("--admin --table Artist accounts FirstName LastName api_token")
-	if files := f.files(); strings.Contains(files["artists.go"], "api_token") || !strings.Contains(files["accounts.go"], "api_token") {
-		t.Errorf("the files are:\n%s\n%s", files["artists.go"], files["accounts.go"])
+	if files := f.files(); strings.Contains(files["features/artists/artists.go"], "api_token") || !strings.Contains(files["features/accounts/accounts.go"], "api_token") {
+		t.Errorf("the files are:\n%s\n%s", files["features/artists/artists.go"], files["features/accounts/accounts.go"])
 	}
 }
 
 func TestScreenThatLacksARequiredColumnOffersNoAdd(t *testing.T) {
 	f := newFolder(t).withSQLite(musicTables)
 	wantWords(t, f.adopt("--shared --table Track tracks Name"), "Users cannot add tracks, because a new row needs what the form lacks: Unit Price.")
-	if files := f.files(); strings.Contains(files["tracks.go"], "Insert(") || strings.Contains(files["tracks.templ"], "AddButton") {
-		t.Errorf("the files are:\n%s\n%s", files["tracks.go"], files["tracks.templ"])
+	if files := f.files(); strings.Contains(files["features/tracks/tracks.go"], "Insert(") || strings.Contains(files["features/tracks/tracks.templ"], "AddButton") {
+		t.Errorf("the files are:\n%s\n%s", files["features/tracks/tracks.go"], files["features/tracks/tracks.templ"])
 	}
 }
 
@@ -177,7 +177,7 @@ func TestSQLiteTimeInAnotherFormatIsOnlyShown(t *testing.T) {
 			(2, NULL, NULL, NULL, '', NULL, 1767322000000)`)
 	wantWords(t, f.adopt("--shared --table visits visits"), "zoned is only shown, because an edit would not keep the format",
 		"millis is only shown", "dotted is only shown", "a new row needs what the form lacks: updated_at")
-	wantWords(t, f.files()["visits.templ"], `ReadOnlyField("Zoned"`, `ReadOnlyField("Millis (UTC)"`, `Field("Plain", "plain"`, `Field("Day", "day"`)
+	wantWords(t, f.files()["features/visits/visits.templ"], `ReadOnlyField("Zoned"`, `ReadOnlyField("Millis (UTC)"`, `Field("Plain", "plain"`, `Field("Day", "day"`)
 }
 
 func TestOutputNamesTheSQLiteColumnsThatTurnTextsIntoNumbers(t *testing.T) {
@@ -220,7 +220,7 @@ func TestApplicationWithItsOwnSchemaAdoptsTablesBesideTakenNames(t *testing.T) {
 
 	t.Setenv("DATABASE_URL", withSearchPath(t, address, "myapp,public"))
 	wantWords(t, f.adopt("--shared --table orders orders"), "hide public.notes, public.users")
-	if code := f.files()["orders.go"]; strings.Contains(code, "JOIN") {
+	if code := f.files()["features/orders/orders.go"]; strings.Contains(code, "JOIN") {
 		t.Errorf("the screen joins a hidden table:\n%s", code)
 	}
 	f.refuses("--admin --table notes memos", "the application's own table notes hides it")
@@ -266,9 +266,9 @@ func TestTypesOfPostgreSQLBecomeFields(t *testing.T) {
 		CREATE TABLE sale (id int PRIMARY KEY) PARTITION BY RANGE (id);
 		CREATE TABLE early_sale PARTITION OF sale FOR VALUES FROM (1) TO (9)`)
 	wantWords(t, f.adopt("--shared --table film films"), "age is only shown", "n is only shown", "words is left out")
-	wantWords(t, f.files()["films.go"], "Key: table.UUIDKey", `{ "words": "''", }`, `{ "film_title_key": "title", "year_check": "made", }`,
+	wantWords(t, f.files()["features/films/films.go"], "Key: table.UUIDKey", `{ "words": "''", }`, `{ "film_title_key": "title", "year_check": "made", }`,
 		"from -32,768 to 32,767", "Enter 1 to 20 characters.", `[]string{"G", "PG-13"}`, "title,line,padded,", `"utc,sort,export" label:"Shown (UTC)"`)
-	wantWords(t, f.files()["films.templ"], `Film{ Rating: "PG-13", }`, `@ui.ReadOnlyField("Age"`)
+	wantWords(t, f.files()["features/films/films.templ"], `Row{ Rating: "PG-13", }`, `@ui.ReadOnlyField("Age"`)
 	wantWords(t, f.adopt("--shared --table sale sales"), "the highest one plus 1")
 	f.refuses("--shared --table early_sale early_sales", "a partition of sale")
 }

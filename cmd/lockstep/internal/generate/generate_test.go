@@ -44,7 +44,19 @@ func must(t *testing.T, err error) {
 }
 
 func (f folder) write(name, content string) {
+	must(f.t, os.MkdirAll(filepath.Dir(filepath.Join(f.path, name)), 0o777))
 	must(f.t, os.WriteFile(filepath.Join(f.path, name), []byte(content), 0o666))
+}
+
+func (f folder) remove(names ...string) {
+	for _, name := range names {
+		must(f.t, os.RemoveAll(filepath.Join(f.path, name)))
+	}
+}
+
+// filesOf returns the names of the files in a feature's folder.
+func filesOf(feature string) string {
+	return strings.ReplaceAll("X.go X.templ X_templ.go X_test.go", "X", "features/"+feature+"/"+feature)
 }
 
 func (f folder) files() map[string]string {
@@ -84,21 +96,25 @@ func (f folder) refuses(line, want string) {
 	}
 }
 
-func TestResourceIsItsFilesAndOneLine(t *testing.T) {
+func TestResourceIsItsFilesAndTwoLines(t *testing.T) {
 	for _, lineEnd := range []string{"\n", "\r\n"} {
 		f := newFolder(t)
-		f.write("app.go", strings.ReplaceAll(f.files()["app.go"], "\n", lineEnd))
+		f.write("main.go", strings.ReplaceAll(f.files()["main.go"], "\n", lineEnd))
 		before := f.files()
-		f.generate("products name:string")
+		f.generate("time_windows name:string")
 		changed := f.files()
 		maps.DeleteFunc(changed, func(name, content string) bool { return before[name] == content })
 
-		want := "app.go migrations/21000101000000_products.sql products.go products.templ products_templ.go products_test.go"
+		want := filesOf("timewindows") + " main.go migrations/21000101000000_time_windows.sql"
 		if got := strings.Join(slices.Sorted(maps.Keys(changed)), " "); got != want {
 			t.Errorf("changed %s, want %s", got, want)
 		}
-		if strings.Replace(changed["app.go"], "\t\tproductFeature(),"+lineEnd, "", 1) != before["app.go"] {
-			t.Errorf("app.go has other changes than one line:\n%s", changed["app.go"])
+		want = strings.NewReplacer(
+			`features/notes"`, `features/notes"`+lineEnd+"\t"+`"example.com/myapp/features/timewindows"`,
+			"notes.Feature,", "notes.Feature,"+lineEnd+"\ttimewindows.Feature,",
+		).Replace(before["main.go"])
+		if changed["main.go"] != want {
+			t.Errorf("main.go has other changes than two lines:\n%s", changed["main.go"])
 		}
 	}
 }
@@ -107,11 +123,12 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 	f := newFolder(t)
 	f.generate("categories name:string")
 	f.generate("flags raised:bool")
-	f.write("mine.go", "package main\ntype Invoice struct{}\nfunc (a *app) billRoutes() {}\n"+
-		`var _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour")`+"\n"+
+	f.write("features/my/own/mine.go", "package own\n"+`import "example.com/myapp/internal/api"; const path = "/bills"`+"\n"+
+		`var _, _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour"), r.Get(path, h)`+"\n"+
 		`var _, _, _ = table.NewList("hikes", r, q), table.NewOne("walk", r), table.ChoicesOf[string]("ride_user_choices", s)`)
-	f.write("mine.templ", "package main\n\ntempl carCells() {\n}\n")
-	f.write("boats_test.go", "package main")
+	f.write("internal/api/api.templ", "package api\n\nvar _ = r.Post(\"/cars\", h)\n")
+	f.write("features/boats/mine_test.go", "package boats")
+	f.write("features/ships/ships_templ.go", "package ships")
 	f.write("migrations/005_mine.sql", "CREATE TABLE numbered (id integer PRIMARY KEY, name text);")
 	for line, want := range map[string]string{
 		"":                                      "needs a name",
@@ -153,17 +170,18 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 		"../products name:string":               "cannot be a name",
 		"users name:string":                     "already creates the table users",
 		"categories name:string":                "already creates the table categories",
-		"invoices name:string":                  "the identifier Invoice, which mine.go",
-		"bills name:string":                     "app.billRoutes, which mine.go",
-		"trips name:string":                     `live query "trip", which mine.go`,
-		"hikes name:string":                     `live query "hikes", which mine.go`,
-		"walks name:string":                     `live query "walk", which mine.go`,
-		"rides user:references":                 `live query "ride_user_choices", which mine.go`,
-		"tours name:string":                     `form "add_tour", which mine.go`,
-		"cars name:string":                      "carCells, which mine.templ",
-		"boats name:string":                     "the file boats_test.go exists",
-		"ops name:string":                       `"/ops", which admin.go`,
-		"--actor category":                      "which categories.go",
+		"bills name:string":                     `GET "/bills", which features/my/own/mine.go`,
+		"trips name:string":                     `live query "trip", which features/my/own/mine.go`,
+		"hikes name:string":                     `live query "hikes", which features/my/own/mine.go`,
+		"walks name:string":                     `live query "walk", which features/my/own/mine.go`,
+		"rides user:references":                 `live query "ride_user_choices", which features/my/own/mine.go`,
+		"tours name:string":                     `form "add_tour", which features/my/own/mine.go`,
+		"cars name:string":                      `POST "/cars", which internal/api/api.templ`,
+		"boats name:string":                     "the folder features/boats has a feature already",
+		"ships name:string":                     "the file features/ships/ships_templ.go exists",
+		"--actor chat":                          "the folder features/chat",
+		"ops name:string":                       `"/ops", which internal/site/admin.go`,
+		"--actor category":                      "which features/categories/categories.go",
 		"--actor auction price:int":             "takes only a name",
 		strings.Repeat("a", 27) + "s a:int":     "28 characters, and the limit is 27",
 	} {
@@ -180,24 +198,14 @@ func TestCommandAsPeopleTypeItGivesTheSameFiles(t *testing.T) {
 	}
 }
 
-func TestCommonNamesAreFree(t *testing.T) {
-	for plural := range strings.FieldsSeq(`accounts assets cases cookies events features fields groups items jobs lists menus messages
-		packages pages posts rooms rows settings sites tables types`) {
-		newFolder(t).generate(plural + " name:string type:enum:a,b")
-	}
-}
-
 func TestIrregularPlurals(t *testing.T) {
 	f := newFolder(t)
 	for line, want := range map[string]string{
-		"people": "Person", "children": "Child", "statuses": "Status", "addresses": "Address", "sales_people": "SalesPerson",
-		"leaves": "Leave", "drives": "Drive", "campuses": "Campus", "criteria": "Criterion", "warehouses": "Warehouse",
-		"movies": "Movie", "shelves": "Shelf", "courses": "Course", "cacti --singular cactus": "Cactus",
+		"people": "person", "children": "child", "statuses": "status", "addresses": "address", "sales_people": "sales person",
+		"leaves": "leave", "drives": "drive", "campuses": "campus", "criteria": "criterion", "warehouses": "warehouse",
+		"movies": "movie", "shelves": "shelf", "courses": "course", "cacti --singular cactus": "cactus",
 	} {
-		f.generate(line + " name:string")
-		if !strings.Contains(f.files()[strings.Fields(line)[0]+".go"], "\ntype "+want+" struct") {
-			t.Errorf("%s has no type %s", line, want)
-		}
+		wantParts(t, f.generate(line+" name:string"), `One row is called "`+want+`"`)
 	}
 	f.generate("pots person:references status:references plant:references:cacti")
 }
@@ -220,11 +228,11 @@ func TestReferenceShowsTheTitleOfItsRow(t *testing.T) {
 	f := newFolder(t)
 	f.generate("levels active:bool grade:enum:common:unique")
 	f.generate("parts name:string price:money")
-	parts := strings.Replace(f.files()["parts.go"], "title,", "", 1)
-	f.write("parts.go", strings.Replace(parts, `db:"price" fieldtag:"`, `db:"price" fieldtag:"title,`, 1))
+	parts := strings.Replace(f.files()["features/parts/parts.go"], "title,", "", 1)
+	f.write("features/parts/parts.go", strings.Replace(parts, `db:"price" fieldtag:"`, `db:"price" fieldtag:"title,`, 1))
 	f.generate("kits level:references part:references")
 	for _, want := range []string{`[value.Enum]("kit_level_choices"`, `db:"l.grade"`, `[value.Money]("kit_part_choices"`, `db:"p.price"`} {
-		if code := f.files()["kits.go"]; !strings.Contains(code, want) {
+		if code := f.files()["features/kits/kits.go"]; !strings.Contains(code, want) {
 			t.Errorf("kits.go lacks %s:\n%s", want, code)
 		}
 	}
@@ -239,19 +247,20 @@ func TestApplicationOfAnEarlierReleaseIsToldToUpdate(t *testing.T) {
 	}
 }
 
-func TestEarlierStarterLearnsWhatIsMissing(t *testing.T) {
+func TestApplicationThatNoUpdateServesIsToldToStartAgain(t *testing.T) {
 	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
-	f.refuses("products name:string", "internal/ui/link.go: ")
+	f.refuses("products name:string", "the starter's packages, such as internal/site")
 	f.refuses("--actor auction", "lockstep new example.com/myapp ../next")
 }
 
 func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
 	for _, c := range []struct{ file, declaration, name string }{
-		{"feature.go", "func ", "inAnyScope"},
-		{"app_test.go", "func (s site) ", "download"},
+		{"internal/site/feature.go", "func ", "InAnyScope"},
+		{"internal/sitetest/steps.go", "func (s Site) ", "Download"},
 		{"internal/ui/field.templ", "templ ", "MoneyField"},
 		{"internal/ui/link.go", "func (l Link) ", "With"},
-		{"app.go", "\t", "tables"},
+		{"internal/site/forfeatures.go", "func (a *App) ", "Tables"},
+		{"internal/site/feature.go", "\t", "CSVImport"},
 		{"internal/value/money.go", "type ", "Money"},
 	} {
 		f := newFolder(t)
@@ -291,7 +300,7 @@ func TestMigrationsOfTwoBranchesGetDifferentNumbers(t *testing.T) {
 // Such an application would refuse to start with a migration that arrives late.
 func TestApplicationThatAppliesMigrationsInOrderKeepsCountingThem(t *testing.T) {
 	f := newFolder(t)
-	f.write("migrate.go", strings.Replace(f.files()["migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
+	f.write("internal/site/migrate.go", strings.Replace(f.files()["internal/site/migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
 	for name := range f.files() {
 		if strings.HasPrefix(name, "migrations/2") { // it has only the first migrations
 			must(t, os.Remove(filepath.Join(f.path, name)))
@@ -305,9 +314,9 @@ func TestApplicationThatAppliesMigrationsInOrderKeepsCountingThem(t *testing.T) 
 func TestFailedWriteLeavesNothing(t *testing.T) {
 	f := newFolder(t)
 	before := f.files()
-	err := write(f.path, []file{{"a.go", []byte("new")}, {"main.go", []byte("new")}}, file{"app.go", []byte("new")})
-	if err == nil || !maps.Equal(before, f.files()) {
-		t.Errorf("files have changed; the error is %v", err)
+	err := write(f.path, []file{{"a/b/c.go", []byte("new")}, {"go.mod", []byte("new")}}, file{"main.go", []byte("new")})
+	if _, statErr := os.Stat(filepath.Join(f.path, "a")); err == nil || statErr == nil || !maps.Equal(before, f.files()) {
+		t.Errorf("files or folders have changed; the error is %v", err)
 	}
 }
 
@@ -324,7 +333,7 @@ func TestReferenceFollowsHandWrittenMigrations(t *testing.T) {
 	f.refuses("visits store:references", "no migration creates")
 	f.generate("visits shop:references")
 	files := f.files()
-	wantWords(t, files["visits.go"], `perOwner, table.Source{ Table: "shops", Label: "title", }`)
+	wantWords(t, files["features/visits/visits.go"], `site.PerOwner, table.Source{ Table: "shops", Label: "title", }`)
 	if files["migrations/21000101000000_visits.sql"] == "" {
 		t.Errorf("the files are %v", slices.Sorted(maps.Keys(files)))
 	}

@@ -1,6 +1,9 @@
 package generate
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestMistakeWithPagesLinesOrFilesIsNamed(t *testing.T) {
 	f := newFolder(t)
@@ -38,31 +41,68 @@ func TestPageIsFoundUnderTheNamesThatPeopleType(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--page equipment --singular device name:string")
 	for line, file := range map[string]string{
-		"repairs tool:references:equipment --under tool":     "repairs.go",
-		"loans tool:references:equipment --under=Tool_ID":    "loans.go",
-		"checks tool:references:equipment --under equipment": "checks.go",
+		"repairs tool:references:equipment --under tool":     "features/repairs/repairs.go",
+		"loans tool:references:equipment --under=Tool_ID":    "features/loans/loans.go",
+		"checks tool:references:equipment --under equipment": "features/checks/checks.go",
 	} {
 		f.generate(line)
-		f.has(file, `"/equipment/{device_id}/`, "a.showDevice)")
+		f.has(file, `"/equipment/{device_id}/`, `a.RowPage("equipment"))`)
 	}
+}
+
+// resourceOfRelease06 is what the command reads of such a resource, after an update has moved it.
+const resourceOfRelease06 = `package site
+
+type Customer struct {
+	Name string ` + "`db:\"name\"`" + `
+	Code string ` + "`db:\"code\" fieldtag:\"title\"`" + `
+}
+
+var customerRows = table.NewScoped[Customer](table.Def{Name: "customers"})
+
+func (a *app) customerRoutes(r chi.Router) { r.Get("/customers/{customer_id}", a.live.Page(a.showCustomer)) }
+func (a *app) showCustomer(r *http.Request) (templ.Component, error)
+`
+
+func TestPageInPackageSiteIsOfferedOnce(t *testing.T) {
+	f := newFolder(t)
+	f.write("migrations/003_customers.sql", "CREATE TABLE customers (id text PRIMARY KEY, name text, code text);")
+	f.write("internal/site/customers.go", resourceOfRelease06)
+	before := f.files()["internal/site/app.go"]
+	wantParts(t, f.generate("bills subject:string customer:references --under customer"), "changed  internal/site/app.go", "the code of all customers")
+	f.generate("calls subject:string customer:references --under customer")
+
+	const list = "[]Feature{\n\t\t{RowPages: RowPages{\"customers\": (*App).showCustomer}},\n\t}"
+	if got := f.files()["internal/site/app.go"]; got != strings.Replace(before, "[]Feature{}", list, 1) {
+		t.Errorf("app.go is:\n%s", got)
+	}
+	f.has("features/calls/calls.go", `a.RowPage("customers")`)
+	f.has("features/calls/calls_test.go", "SET admin = true") // that test has the real page
+}
+
+func TestLinesGetNamesThatTheResourceLeavesFree(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--page plans name:string features.kind:enum:a,b rows.size:int taxes.rate:float")
+	f.has("features/plans/plans.go", "Features []FeatureLine", "var featureLineKindValues", "var rowLineRows", "var taxRows = table.NewLines[Tax]")
+	f.refuses("bills line_unit:enum:a,b lines.unit:enum:a,b", "the identifier lineUnitValues twice")
 }
 
 func TestOnlyTheReferenceOfUnderMakesATree(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--page --under boss people name:string buddy:references:people? boss:references:people?")
-	wantWords(t, f.files()["people.go"], `Parent: "boss_id",`)
+	wantWords(t, f.files()["features/people/people.go"], `Parent: "boss_id",`)
 }
 
 func TestFileTakesItsLimitsAsPeopleTypeThem(t *testing.T) {
 	f := newFolder(t)
 	f.generate("papers a:file:.PDF,image:20mb? name:string b:file")
-	f.has("papers.go", `db:"a" max:"20MB" accept:"application/pdf,image/*"`, "db:\"b\" max:\"10MB\"`", `db:"name" fieldtag:"title`)
+	f.has("features/papers/papers.go", `db:"a" max:"20MB" accept:"application/pdf,image/*"`, "db:\"b\" max:\"10MB\"`", `db:"name" fieldtag:"title`)
 }
 
 func TestPageShowsAllThatItsTitleCannot(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--page memos body:text")
-	f.has("memos.templ", `@ui.Fact("Body", row.Body)`)
+	f.has("features/memos/memos.templ", `@ui.Fact("Body", row.Body)`)
 	f.generate("--page --under memo payments memo:references paid:bool amount:money")
-	f.has("payments.templ", `@c.Title("Amount"`, `@c.Link("Memo"`)
+	f.has("features/payments/payments.templ", `@c.Title("Amount"`, `@c.Link("Memo"`)
 }

@@ -83,7 +83,7 @@ func (app *application) checkTeamPage(request request) error {
 		return nil
 	}
 	route := request.Route("/" + request.name.Dashed())
-	if request.name == "memberships" { // claims has only the routes that are written as literals
+	if request.name == "memberships" { // claims has only the routes that are written as one text
 		return fmt.Errorf("the new page would be at %s, which lists the team's members: choose another name", route)
 	}
 	for _, c := range slices.Sorted(maps.Keys(app.claims)) {

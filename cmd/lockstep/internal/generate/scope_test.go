@@ -60,7 +60,7 @@ func TestTableThatIsOnlyNamedTeamsIsOrdinary(t *testing.T) {
 	f.generate("--shared teams name:string")
 	f.generate("--shared players team:references")
 	f.generate("bets player:references")
-	f.has("bets.go", "IsShared: true", "(SELECT name FROM teams WHERE id = players.team_id)")
+	f.has("features/bets/bets.go", "IsShared: true", "(SELECT name FROM teams WHERE id = players.team_id)")
 }
 
 func TestLaterMigrationGivesATableToTeams(t *testing.T) {
@@ -84,6 +84,6 @@ func TestLabelFollowsOnlyReferencesThatStayInTheTeam(t *testing.T) {
 		CREATE TABLE loose (id text, team_id text, client_id text REFERENCES clients, code text, CONSTRAINT k UNIQUE("id", "team_id"));
 		CREATE TABLE public (id text, firm text REFERENCES teams, client_id text REFERENCES clients, code text);`)
 	f.generate("--team calls deal:references a:references:loose b:references:public")
-	wantWords(t, f.files()["calls.go"], `id = deals.client_id AND team_id = deals.team_id)", Reads: map[string]string{ "clients": "team_id", }`,
+	wantWords(t, f.files()["features/calls/calls.go"], `id = deals.client_id AND team_id = deals.team_id)", Reads: map[string]string{ "clients": "team_id", }`,
 		`{ Table: "loose", Label: "code", }`, `{ Table: "public", Label: "code", IsShared: true, }`)
 }

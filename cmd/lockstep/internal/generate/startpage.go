@@ -41,12 +41,7 @@ func (app *application) planStartPage() (notes []string, err error) {
 
 // servesStartPage reports whether a file has a feature's route GET "/", with that text or with a constant of the file.
 func servesStartPage(source *ast.File) bool {
-	isStart := map[string]bool{`"/"`: true}
-	for node := range ast.Preorder(source) {
-		if spec, ok := node.(*ast.ValueSpec); ok && len(spec.Values) == 1 && types.ExprString(spec.Values[0]) == `"/"` {
-			isStart[spec.Names[0].Name] = true
-		}
-	}
+	constants := textsIn(source)
 	found := false
 	ast.Inspect(source, func(node ast.Node) bool {
 		switch node := node.(type) {
@@ -54,7 +49,8 @@ func servesStartPage(source *ast.File) bool {
 			return receiverOf(node)+node.Name.Name != "App.routes" // each feature replaces the start page in there
 		case *ast.CallExpr:
 			function := types.ExprString(node.Fun)
-			found = found || strings.HasSuffix(function, ".Get") && len(node.Args) == 2 && isStart[types.ExprString(node.Args[0])]
+			_, path := registeredBy(node, constants)
+			found = found || strings.HasSuffix(function, ".Get") && len(node.Args) == 2 && path == "/"
 			return !strings.HasSuffix(function, ".Route") // the paths in there have a prefix
 		}
 		return true

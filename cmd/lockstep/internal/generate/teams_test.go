@@ -28,15 +28,17 @@ func wantParts(t *testing.T, text string, parts ...string) {
 func TestOnlyTheFirstFeatureOfATeamAddsTeams(t *testing.T) {
 	for line, lineEnd := range map[string]string{firstOfATeam + " user:references": "\n", "--team --actor customer": "\r\n"} {
 		f := newFolder(t)
-		for _, name := range []string{"app.go", "chat.go"} {
+		for _, name := range []string{"main.go", "internal/site/app.go", "features/chat/chat.go"} {
 			f.write(name, strings.ReplaceAll(f.files()[name], "\n", lineEnd))
 		}
 		before := f.files()
-		wantParts(t, f.generate(line), "created  team.go", "changed  chat.go", "start page leads to a team", "All users share the example chat")
+		wantParts(t, f.generate(line), "created  internal/site/team.go", "changed  features/chat/chat.go", "start page leads to a team",
+			"All users share the example chat")
 
-		list := func(names string) string { return strings.ReplaceAll(names, " ", "Feature(),"+lineEnd+"\t\t") }
-		before["app.go"] = strings.Replace(before["app.go"], list("chat note"), list("team chat note membership customer"), 1)
-		before["chat.go"] = strings.Replace(before["chat.go"], `chatPath = "/"`, `chatPath = "/chat"`, 1)
+		list := strings.ReplaceAll("[]Feature{\n\t\tteamFeature(),\n\t\tmembershipFeature(),\n\t}", "\n", lineEnd)
+		before["internal/site/app.go"] = strings.Replace(before["internal/site/app.go"], "[]Feature{}", list, 1)
+		before["features/chat/chat.go"] = strings.Replace(before["features/chat/chat.go"], `Path = "/"`, `Path = "/chat"`, 1)
+		delete(before, "main.go")
 		after := f.files()
 		for name, want := range before {
 			if after[name] != want {
@@ -50,7 +52,7 @@ func TestOnlyTheFirstFeatureOfATeamAddsTeams(t *testing.T) {
 		}
 		second := f.generate("--team offers name:string")
 		must(t, os.Remove(filepath.Join(f.path, starter.TeamsRecordFile)))
-		if later := second + f.generate("--team bills name:string"); strings.Contains(later, "created  team.go") {
+		if later := second + f.generate("--team bills name:string"); strings.Contains(later, "created  internal/site/team.go") {
 			t.Errorf("the later commands print:\n%s", later)
 		}
 	}
@@ -58,32 +60,46 @@ func TestOnlyTheFirstFeatureOfATeamAddsTeams(t *testing.T) {
 
 func TestStartPageStaysWithAnotherFeatureThanTheChat(t *testing.T) {
 	for code, want := range map[string]string{
-		`func f() { r.Get("/", h) }`:                                          "home.go keeps the start page",
-		`const homePath = "/"; func f() { r.Get(homePath, h) }`:               "home.go keeps the start page",
+		`func f() { r.Get("/", h) }`:                                          "features/home/home.go keeps the start page",
+		`const homePath = "/"; func f() { r.Get(homePath, h) }`:               "features/home/home.go keeps the start page",
 		`func f() { r.Route("/home", func(r chi.Router) { r.Get("/", h) }) }`: "start page leads to a team",
 	} {
 		f := newFolder(t)
-		for name := range strings.FieldsSeq("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
-			must(t, os.Remove(filepath.Join(f.path, name)))
-		}
-		f.write("home.go", "package main\n"+code)
+		f.remove("features/chat")
+		f.write("features/home/home.go", "package home\n"+code)
 		if out := f.generate(firstOfATeam); !strings.Contains(out, want) || strings.Contains(out, "chat") {
 			t.Errorf("with %s, the output is:\n%s", code, out)
 		}
 	}
 }
 
+func TestChatOfAnUpdatedApplicationMovesToo(t *testing.T) {
+	f := newFolder(t)
+	f.remove("features/chat")
+	f.write("internal/site/chat.go", "package site\n\nconst chatPath = \"/\"\n\nfunc (a *app) chatRoutes() { r.Get(chatPath, h) }\n")
+	wantParts(t, f.generate(firstOfATeam), "start page leads to a team")
+	f.has("internal/site/chat.go", `const chatPath = "/chat"`)
+	f.refuses("--actor chat", `GET "/chat", which internal/site/chat.go already has`)
+}
+
+func TestIdentifiersOfTeamsAreFreeInOtherPackages(t *testing.T) {
+	f := newFolder(t)
+	f.write("features/mine/mine.go", "package mine\nfunc IsMember() {}")
+	f.generate("--team --actor team")
+}
+
 func TestCollisionWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 	for _, c := range []struct{ file, content, want string }{
-		{"team.go", "package main", "the file team.go"},
-		{"mine.go", "package main\nfunc isMember() {}", "the identifier isMember, in mine.go"},
+		{"internal/site/team.go", "package site", "the file internal/site/team.go"},
+		{"internal/site/mine.go", "package site\nfunc (*app) EnterTeam() {}", "the identifier App.EnterTeam, in internal/site/mine.go"},
+		{"internal/sitetest/mine.go", "package sitetest\nfunc (Site) Join() {}", "the identifier Site.Join, in internal/sitetest/mine.go"},
 		{"mine.go", `package main; func f() { r.Get("/teams/{id}/memberships", h) }`, `the route GET "/teams/{id}/memberships", in mine.go`},
 		{"mine.go", `package main; func f() { r.Get("/chat", h) }`, "/chat, which mine.go already has"},
 		{"mine.go", `package main; var Ask = actors.Job[int]("send_invitation")`, `the job "send_invitation", in mine.go`},
 		{"migrations/003_mine.sql", "CREATE TABLE invitations (id text);", "the table invitations"},
 		{"migrations/003_mine.sql", "CREATE VIEW teams AS SELECT 1;", "DROP VIEW IF EXISTS teams;"},
 		{"mine.go", `package main; var Ask = actors.Job[int]("log_team_change")`, "stored under its name"},
-		{"chat.go.new", "left by an editor", "chat.go.new"},
+		{"features/chat/chat.go.new", "left by an editor", "chat.go.new"},
 	} {
 		f := newFolder(t)
 		f.write(c.file, c.content)
@@ -92,10 +108,9 @@ func TestCollisionWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 	f := newFolder(t)
 	f.refuses("--team customers name:strnig", "write name:string")
 	f.refuses("--team memberships name:string", "the table memberships")
-	f.refuses("--team --actor team", "of their own: choose another name")
 
 	f.generate("products name:string")
-	f.write("migrate.go", strings.Replace(f.files()["migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
+	f.write("internal/site/migrate.go", strings.Replace(f.files()["internal/site/migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
 	f.refuses(firstOfATeam, "would refuse after its migration 21000101000000")
 }
 
@@ -138,11 +153,7 @@ func TestAdviceToRenameWhatTeamsNeedWorksForOldAndNewDatabases(t *testing.T) {
 			wantParts(t, refusal, "the index memberships_by_user", "the index invitations_by_email", "INDEX own_teams_unique_name ON own_teams (")
 			advice := regexp.MustCompile(`(?s)(migrations/\S+\.sql).*?\n\n(.*?)\n\n`).FindStringSubmatch(refusal)
 			f.write(advice[1], advice[2])
-			for name := range f.files() { // stands for the new names in the code
-				if regexp.MustCompile(`^(teams|memberships|invitations)[._]`).MatchString(name) {
-					must(t, os.Remove(filepath.Join(f.path, name)))
-				}
-			}
+			f.remove("features/teams", "features/memberships", "features/invitations") // stands for the new names in the code
 			f.generate(firstOfATeam)
 			f.generate("--shared badges own_membership:references") // its team_id does not make it a table of teams
 
@@ -169,9 +180,9 @@ func TestTeamsAskForAnUpdateOfWhatLacksAName(t *testing.T) {
 
 	f := newFolder(t)
 	f.generate(firstOfATeam)
-	f.write("team.go", strings.ReplaceAll(f.files()["team.go"], "isMember", "other"))
-	f.refuses("--team offers name:string", "team.go: isMember\nThey were deleted or renamed")
-	earlier, err := starter.Starter{Files: map[string][]byte{"team.go": nil}}.Record()
+	f.write("internal/site/team.go", strings.ReplaceAll(f.files()["internal/site/team.go"], "IsMember", "other"))
+	f.refuses("--team offers name:string", "team.go: IsMember\nThey were deleted or renamed")
+	earlier, err := starter.Starter{Files: map[string][]byte{"internal/site/team.go": nil}}.Record()
 	must(t, err)
 	f.write(starter.TeamsRecordFile, string(earlier))
 	f.refuses("--team offers name:string", `earlier files of teams. Run "go tool lockstep update"`)
