@@ -33,6 +33,7 @@ var registrars = map[string]string{
 	"table.NewList":         "the actor type or live query",
 	"table.NewOne":          "the actor type or live query",
 	"table.NewChoices":      "the actor type or live query",
+	"dashboard.Mount":       "the route GET",
 	"views.DefineForm":      "the form",
 }
 

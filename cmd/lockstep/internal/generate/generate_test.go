@@ -254,6 +254,8 @@ func TestApplicationThatNoUpdateServesIsToldToStartAgain(t *testing.T) {
 }
 
 func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
+	earlier, err := starter.Starter{Files: map[string][]byte{"main.go": nil}}.Record()
+	must(t, err)
 	for _, c := range []struct{ file, declaration, name string }{
 		{"internal/site/feature.go", "func ", "InAnyScope"},
 		{"internal/sitetest/steps.go", "func (s Site) ", "Download"},
@@ -264,6 +266,7 @@ func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
 		{"internal/value/money.go", "type ", "Money"},
 	} {
 		f := newFolder(t)
+		f.write(starter.RecordFile, string(earlier))
 		f.write(c.file, strings.Replace(f.files()[c.file], c.declaration+c.name, c.declaration+"Other", 1))
 		f.refuses("--shared products price:money", c.file+": "+c.name)
 		f.refuses("--shared products price:money", `Run "go tool lockstep update"`)
