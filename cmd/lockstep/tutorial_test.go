@@ -126,7 +126,8 @@ func (s *shell) followPage(page string) {
 			if block.Language != "go" && block.Language != "templ" {
 				continue
 			}
-			if !strings.Contains(manualtest.Unaligned(s.run("cat *."+block.Language)), manualtest.Unaligned(block.Code)) {
+			sources := s.run("find . -name '*." + block.Language + "' -exec cat {} +")
+			if !strings.Contains(manualtest.Unaligned(sources), manualtest.Unaligned(block.Code)) {
 				s.t.Errorf("the application does not contain this excerpt:\n%s", block.Code)
 			}
 		}
