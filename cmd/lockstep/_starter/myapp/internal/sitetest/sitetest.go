@@ -34,7 +34,8 @@ type App interface {
 type Site struct {
 	*webtest.Site
 	App     App
-	Mailbox chan Mail // the e-mails that NextMail has not returned yet
+	Handler http.Handler // for httptest.NewServer, because a real browser needs a port
+	Mailbox chan Mail    // the e-mails that NextMail has not returned yet
 	t       *testing.T
 }
 
@@ -64,7 +65,7 @@ func OpenOn(t *testing.T, app App, databaseURL string) Site {
 		Must(t, <-stopped)
 		Must(t, app.Close())
 	})
-	return Site{Site: webtest.Serve(t, app.Live(), handler), App: app, Mailbox: mailbox, t: t}
+	return Site{Site: webtest.Serve(t, app.Live(), handler), App: app, Handler: handler, Mailbox: mailbox, t: t}
 }
 
 // Folder returns the application's main folder.
