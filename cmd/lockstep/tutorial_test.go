@@ -49,7 +49,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	if manual := s.findManual(); !strings.HasPrefix(manual, s.env["GOMODCACHE"]) || !strings.HasSuffix(manual, "@"+published) {
 		t.Errorf("AGENTS.md leads to %s, want the downloaded module", manual)
 	}
-	s.run("cp -R . ../teams && cd ../teams && go run " + lockstepModule + "/cmd/lockstep@latest generate --team --actor board && ls team.go")
+	s.run("cp -R . ../teams && cd ../teams && go run " + lockstepModule + "/cmd/lockstep@latest generate --team --actor board && ls internal/site/team.go")
 	s.run(getCommand.FindString(openID))
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
@@ -59,11 +59,16 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	recipe := readFile(t, "../../docs/recipes/admin-table.md")
 	s.followPage(tutorial)
 	s.followPage(recipe)
-	must(t, manualtest.Files{"recipe_test.go": readFile(t, "../../internal/repotest/testdata/manual/recipes-admin-table_test.go.txt")}.Write(s.dir))
 	s.followPage(openID)
-	s.run("cp " + quoteForShell(s.checkout) + "/internal/repotest/testdata/manual/recipes-openid-connect_test.go.txt oidc_test.go")
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
-	s.run("go mod tidy && make build && go test -c -o bin/tests && bin/tests -test.run 'Product|Coupon|Auction|OIDC|InABrowser'")
+	const testsOfPages = "../../internal/repotest/testdata/manual"
+	must(t, manualtest.Files{
+		"features/coupons/recipe_test.go":    readFile(t, testsOfPages, "recipes-admin-table_test.go.txt"),
+		"internal/site/oidc_test.go":         readFile(t, testsOfPages, "recipes-openid-connect_test.go.txt"),
+		"features/payments/payments_test.go": readFile(t, testsOfPages, "reference-starter_test.go.txt"),
+	}.Write(s.dir))
+	s.run("go mod tidy && make build && go test ./features/products ./features/coupons ./features/auction ./features/payments")
+	s.run("go test -run 'OIDC|InABrowser' ./internal/site ./features/notes")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
@@ -104,7 +109,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		server.stop()
 		s.run("test ! -e data")
 		s.env["TEST_DATABASE_URL"] = emptyPostgres(t)
-		s.runWithoutSkips("bin/tests -test.v -test.run 'Supplier|CouponRecipe|CouponList|OIDC' -test.skip InABrowser")
+		s.runWithoutSkips("go test -p 1 -v -run 'Supplier|Recipe|List|OIDC' -skip InABrowser ./features/products ./features/coupons ./internal/site")
 	})
 }
 

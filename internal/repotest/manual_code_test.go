@@ -185,7 +185,7 @@ func TestEachTestOfTheManualHasItsPage(t *testing.T) {
 	t.Chdir(mainFolder)
 	used := []string{"start"}
 	for name, page := range manualPages(t) {
-		if programMark.MatchString(page) || slices.Contains(generatorPages, name) {
+		if programMark.MatchString(page) || slices.Contains(starterPages, name) || slices.Contains(generatorPages, name) {
 			used = append(used, shortName(name))
 		}
 	}
