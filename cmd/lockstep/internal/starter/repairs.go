@@ -6,12 +6,14 @@ type Repair struct {
 	Files []string `json:"files"` // the repair is complete only if all of these get their changes
 }
 
+const site = SiteFolder + "/"
+
 // repairs only grows at its end, because an application lacks those beyond the number in its record.
 var repairs = []Repair{
 	{
 		Text: "On PostgreSQL, pg_restore could not load a backup. Deploy this update, and then take a new backup.\n" +
 			"Lockstep's docs/reference/upgrading.md says how to restore the backups that you have.",
-		Files: []string{"migrate.go"},
+		Files: []string{site + "migrate.go"},
 	},
 	{
 		Text:  "In Safari, a click anywhere in a table opened its last row, so users could edit the wrong one.",
@@ -24,21 +26,21 @@ var repairs = []Repair{
 	},
 	{
 		Text:  "A second SIGTERM ended the program in the middle of a request.",
-		Files: []string{"main.go"},
+		Files: []string{site + "main.go"},
 	},
 	{
 		Text:  "On PostgreSQL, a migration that waited for a long transaction blocked all other writers of the table.",
-		Files: []string{"migrate.go"},
+		Files: []string{site + "migrate.go"},
 	},
 	{
 		Text: "Each admin command applied the migrations of its build to the live database. Now only the server does,\n" +
 			"so a deploy that has used such a command to migrate must start the server instead.",
-		Files: []string{"admin.go", "app.go", "database.go"},
+		Files: []string{site + "admin.go", site + "app.go", site + "database.go"},
 	},
 	{
 		Text: "Migrations from two branches got the same number. Their numbers are now times, and a late one is applied.\n" +
 			"Begin the name of a migration that you write yourself with the output of: date -u +%Y%m%d%H%M%S",
-		Files: []string{"migrate.go"},
+		Files: []string{site + "migrate.go"},
 	},
 	{
 		Text: "Fields stored wrong values without a message: 1200 for the number 12,00, 1,250.00 for the amount 12$50,\n" +
@@ -48,7 +50,7 @@ var repairs = []Repair{
 	{
 		Text: "Fields now read numbers in one language, which is en-US, so 1,250 is 1250. If your users type a decimal comma,\n" +
 			"follow \"Translate the starter\" in Lockstep's docs/guide/languages.md before you deploy.",
-		Files: []string{"app.go", "internal/ui/locale.go"},
+		Files: []string{site + "app.go", "internal/ui/locale.go"},
 	},
 	{
 		Text:  "Enter on the checkbox of a row pressed the first bulk action. Without JavaScript, that deleted the checked rows.",
@@ -57,16 +59,16 @@ var repairs = []Repair{
 	{
 		Text: "If your own web.Config has had Files, set FILE_STORE to the same folder or bucket before you deploy.\n" +
 			"Otherwise the starter uses the folder \"files\" beside the database, and the files that you have stored answer 404.",
-		Files: []string{"filestore.go"},
+		Files: []string{site + "filestore.go"},
 	},
 	{
 		Text:  "A migration with a name such as add_link.sql was skipped without a word. The start now fails, and names the file.",
-		Files: []string{"migrate.go"},
+		Files: []string{site + "migrate.go"},
 	},
 	{
 		Text: "Common passwords were accepted, and a stranger could guess without end. After 80 wrong passwords in a row,\n" +
 			"a password now works only in its user's own browsers, until the next sign-in or a reset.",
-		Files: []string{"app.go", "password.go", "password_failures.go", "signin.go"},
+		Files: []string{site + "app.go", site + "password.go", site + "password_failures.go", site + "signin.go"},
 	},
 	{
 		Text: "An exported text like Meier;=1+1;x ran as a formula in a spreadsheet that expected another separator. Such a text\n" +

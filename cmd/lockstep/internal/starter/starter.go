@@ -26,6 +26,9 @@ const (
 	Module = "example.com/" + Name
 )
 
+// SiteFolder has package site. The starters up to 0.6 have its files in the main folder.
+const SiteFolder = "internal/site"
+
 // revision orders the starters, so that an update never goes back. A test says when to raise it. The starter of 0.5 has revision 0.
 const revision = 10
 

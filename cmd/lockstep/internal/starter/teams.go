@@ -18,17 +18,20 @@ const teamsRevision = 6
 var teamsRepairs = []Repair{
 	{
 		Text:  "A team with many rows could not be deleted. A job now deletes them in parts.",
-		Files: []string{"team.go", "team_log.go", "team_management.go", "team_membership.go"},
+		Files: []string{site + "team.go", site + "team_log.go", site + "team_management.go", site + "team_membership.go"},
 	},
 	{
 		Text: "One account could mail 19,200 invitations a day, with a link as the team's name.\n" +
 			"An invitation also stayed valid after another program had made its sender a member.",
-		Files: []string{"team_invitation.go", "team_list.go", "team_membership.go"},
+		Files: []string{site + "team_invitation.go", site + "team_list.go", site + "team_membership.go"},
 	},
 }
 
-// signsOfTeams are files that an application has together only if it has got them from Lockstep.
-var signsOfTeams = []string{"team.go", "migrations/20260101000000_teams.sql"}
+// hasFilesOfTeams reports whether an application has files that it has together only if it has got them from Lockstep.
+func hasFilesOfTeams(application fs.FS) bool {
+	return countExisting(application, []string{"team.go", SiteFolder + "/team.go"}) > 0 &&
+		countExisting(application, []string{"migrations/20260101000000_teams.sql"}) > 0
+}
 
 // The errors of TeamsOf.
 var (
@@ -82,7 +85,7 @@ func TeamsOf(application fs.FS) (Starter, error) {
 	switch {
 	case !errors.Is(err, fs.ErrNotExist):
 		return s, err
-	case countExisting(application, signsOfTeams) == len(signsOfTeams):
+	case hasFilesOfTeams(application):
 		return Starter{}, ErrLostTeamsRecord
 	}
 	return Starter{}, ErrNoTeams

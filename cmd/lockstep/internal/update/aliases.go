@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"maps"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -71,7 +70,7 @@ func aliasesPart(old, today starter.Starter) part {
 
 // neededGroups returns the groups that replace what the application has got of the engine, or none if its own code does not use that.
 func (app *application) neededGroups(ctx context.Context, had map[string][]byte) (map[aliasGroup]bool, error) {
-	hadTeams := had["team_csvimport.go"] != nil // another branch may have added them since the rest was updated
+	hadTeams := had[siteFolder+"team_csvimport.go"] != nil // another branch may have added them since the rest was updated
 	if !hasEngine(had) && !hadTeams {
 		return map[aliasGroup]bool{}, nil
 	}
@@ -82,17 +81,16 @@ func (app *application) neededGroups(ctx context.Context, had map[string][]byte)
 
 // usesEngine reports whether the developer has imported the package internal/table in a file, or has added code to it.
 func (app *application) usesEngine(ctx context.Context, had map[string][]byte) (bool, error) {
-	tracked, err := app.git.regularFiles(ctx)
+	tracked, err := app.regularFiles(ctx)
 	if err != nil {
 		return false, err
 	}
 	importPath := []byte(`"` + app.goMod.Module.Mod.Path + "/" + tableFolder + `"`)
 	for name := range tracked {
-		isCode := templcode.IsTemplate(name) || strings.HasSuffix(name, ".go") && !templcode.IsGenerated(name)
-		if !isCode || strings.HasPrefix(name, "vendor/") || bytes.Contains(had[name], importPath) {
+		if !isCode(name) || templcode.IsGenerated(name) || strings.HasPrefix(name, "vendor/") || bytes.Contains(had[name], importPath) {
 			continue
 		}
-		content, _ := os.ReadFile(app.path(name)) // in a dry run, the file may be deleted
+		content, _ := app.read(name) // in a dry run, the file may be deleted
 		if bytes.Contains(content, importPath) || path.Dir(name) == tableFolder && had[name] == nil {
 			return true, nil
 		}

@@ -31,13 +31,13 @@ func engineOf06() starter.Starter {
 	s := engineOf05()
 	maps.Copy(s.Files, starterOf(texts{
 		"internal/table/rows.go": ofTable + "\n// This record was deleted.\n", "internal/csvfile/file.go": "package csvfile\n",
-		"csvimport.go": "package app\n\n// old\n", "csvimport.templ": "package app\n",
+		siteFolder + "csvimport.go": "package app\n\n// old\n", siteFolder + "csvimport.templ": "package app\n",
 	}).Files)
 	return s
 }
 
 func withoutEngine() starter.Starter {
-	s := starterOf(texts{"migrate.go": "package app\n", "csvimport.go": "package app\n\n// new\n", "internal/value/format.go": "package value\n"})
+	s := starterOf(texts{"migrate.go": "package app\n", siteFolder + "csvimport.go": "package app\n\n// new\n", "internal/value/format.go": "package value\n"})
 	s.Revision = 1
 	return s
 }
@@ -63,7 +63,7 @@ func TestApplicationThatDoesNotUseTheEngineEndsAsANewOne(t *testing.T) {
 	if !maps.EqualFunc(files, withoutEngine().Files, func(got string, want []byte) bool { return got == string(want) }) {
 		t.Errorf("the files are %q", files)
 	}
-	if folders, err := os.ReadDir(filepath.Join(p.folder, "internal")); len(folders) != 1 {
+	if folders, err := os.ReadDir(filepath.Join(p.folder, "internal")); len(folders) != 2 {
 		t.Errorf("the folders are %v, and the error is %v", folders, err)
 	}
 }
@@ -105,27 +105,27 @@ func TestTeamsOf06FromAnotherBranchGetTheirAliases(t *testing.T) {
 	p := newProjectWithEngine(t, engineOf06(), texts{"orders.go": usesTable})
 	p.update(withoutEngine(), "", "OK")
 	old := teamsOf(1, plain)
-	old.Files["team_csvimport.go"] = []byte("package app\n\n// old\n")
+	old.Files[siteFolder+"team_csvimport.go"] = []byte("package app\n\n// old\n")
 	record, err := old.Record()
 	must(t, err)
-	p.write(texts{starter.TeamsRecordFile: string(record), "team_csvimport.go": "package app\n\n// old\n"})
+	p.write(texts{starter.TeamsRecordFile: string(record), siteFolder + "team_csvimport.go": "package app\n\n// old\n"})
 	p.commit()
 	p.teams = teamsOf(2, plain)
 	p.update(withoutEngine(), "", "OK")
-	p.want(texts{"team_csvimport.go": "", aliasOfTeams: "package app\n", aliasOfRows: ofTable})
+	p.want(texts{siteFolder + "team_csvimport.go": "", aliasOfTeams: "package app\n", aliasOfRows: ofTable})
 }
 
 func TestUpdateNamesAndSavesEachEditOfTheEngine(t *testing.T) {
 	p := newProjectWithEngine(t, engineOf06(), texts{
-		"orders.go":                usesTable,
-		"internal/table/rows.go":   ofTable + "\r\n// Der Eintrag ist gelöscht.\r\n",
-		"csvimport.go":             "package app\n\n// mine\n",
-		"csvimport.templ":          "package app\n\n// Importieren\n",
-		"internal/value/format.go": "package value // Ja\n",
-		"internal/csvfile/xlsx.go": "package csvfile\n",
+		"orders.go":                    usesTable,
+		"internal/table/rows.go":       ofTable + "\r\n// Der Eintrag ist gelöscht.\r\n",
+		siteFolder + "csvimport.go":    "package app\n\n// mine\n",
+		siteFolder + "csvimport.templ": "package app\n\n// Importieren\n",
+		"internal/value/format.go":     "package value // Ja\n",
+		"internal/csvfile/xlsx.go":     "package csvfile\n",
 	})
 	paragraphs := []string{
-		"what you need of it.\n  csvimport.go\n  csvimport.templ\n  internal/table/rows.go\n\n",
+		"what you need of it.\n  internal/site/csvimport.go\n  internal/site/csvimport.templ\n  internal/table/rows.go\n\n",
 		"of a new resource:\n  internal/value/format.go\n\n",
 		"its removed files:\n  internal/csvfile/xlsx.go\n\n",
 		"set Translate", "table.Value",
@@ -135,7 +135,7 @@ func TestUpdateNamesAndSavesEachEditOfTheEngine(t *testing.T) {
 	if strings.Contains(out, "CONFLICT") {
 		t.Errorf("the output is:\n%s", out)
 	}
-	p.want(texts{"internal/table/rows.go": "", "csvimport.templ": "", "csvimport.go": "package app\n\n// new\n", "internal/csvfile/xlsx.go": "package csvfile\n"})
+	p.want(texts{"internal/table/rows.go": "", siteFolder + "csvimport.templ": "", siteFolder + "csvimport.go": "package app\n\n// new\n", "internal/csvfile/xlsx.go": "package csvfile\n"})
 	for _, edit := range []string{"yours/internal/table/rows.go", "\n-// This record was deleted.\n+// Der Eintrag", "\n+// mine\n", "\n+// Importieren\n"} {
 		if saved := p.git("show :./" + editsFile); !strings.Contains(saved, edit) {
 			t.Errorf("the saved edits lack %q:\n%s", edit, saved)
@@ -146,11 +146,11 @@ func TestUpdateNamesAndSavesEachEditOfTheEngine(t *testing.T) {
 func TestUpdateNamesOnlyTheEditedSettingsThatTheLibraryNeedsToo(t *testing.T) {
 	const follows = "package app\n\nvar q = query.RuleReads(\"memberships\"%s).Key(\"memberships\", \"team_id\")\n"
 	old := engineOf06()
-	old.Files["app.go"], old.Files["team.go"] = []byte("package app\n"), fmt.Appendf(nil, follows, "")
-	p := newProjectWithEngine(t, old, texts{"app.go": "package app\n\nvar c = Config{Translate: translate}\n"})
-	if out := p.update(withoutEngine(), "--dry-run", "Your web.Config has a Translate"); strings.Contains(out, "forMembers") {
+	old.Files[siteFolder+"app.go"], old.Files[siteFolder+"team.go"] = []byte("package app\n"), fmt.Appendf(nil, follows, "")
+	p := newProjectWithEngine(t, old, texts{siteFolder + "app.go": "package app\n\nvar c = Config{Translate: translate}\n"})
+	if out := p.update(withoutEngine(), "--dry-run", "Your web.Config has a Translate"); strings.Contains(out, "ForMembers") {
 		t.Errorf("the output is:\n%s", out)
 	}
-	p.write(texts{"team.go": fmt.Sprintf(follows, `, "plans"`)})
-	p.update(withoutEngine(), "--dry-run", "Your forMembers follows further tables")
+	p.write(texts{siteFolder + "team.go": fmt.Sprintf(follows, `, "plans"`)})
+	p.update(withoutEngine(), "--dry-run", "Your ForMembers follows further tables")
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"os"
 	"path"
 	"regexp"
 	"slices"
@@ -22,7 +21,7 @@ const editsFile = ".lockstep/engine-edits.diff"
 
 var (
 	engineFolders = []string{tableFolder, "internal/csvfile", "internal/csvimport"}
-	engineFiles   = []string{"csvimport.go", "csvimport.templ", "csvimport_routes.go", "csvimport_texts.go", "team_csvimport.go"}
+	engineFiles   = []string{"csvimport.templ", "csvimport_routes.go", "csvimport_texts.go", "team_csvimport.go"} // in package site
 
 	// usedByEngine are the files outside of the engine that it calls, and package table does not.
 	usedByEngine = []string{
@@ -38,10 +37,10 @@ var settings = []struct {
 	pattern *regexp.Regexp
 	advice  string
 }{
-	{"app.go", regexp.MustCompile(`\bTranslate:`),
+	{siteFolder + "app.go", regexp.MustCompile(`\bTranslate:`),
 		"Your web.Config has a Translate. Set it in internal/value/locale.go too, or lists and imports use the library's words."},
-	{"team.go", regexp.MustCompile(`RuleReads\(.*?\)`),
-		"Your forMembers follows further tables. Add them to RuleReads of perTeam too, or the pages of new resources do not follow them."},
+	{siteFolder + "team.go", regexp.MustCompile(`RuleReads\(.*?\)`),
+		"Your ForMembers follows further tables. Add them to RuleReads of PerTeam too, or the pages of new resources do not follow them."},
 }
 
 // hasEngine reports whether the files of a main starter have a copy of the engine.
@@ -53,10 +52,10 @@ func isInEngineFolder(name string) bool {
 
 // isReplacedByLibrary reports whether a file belongs to the engine, and nothing of it stays. Of csvimport.go, only the name stays.
 func (pl planner) isReplacedByLibrary(name string) bool {
-	if name == "csvimport.go" {
+	if name == siteFolder+"csvimport.go" {
 		return hasEngine(pl.old)
 	}
-	return pl.next[name] == nil && (isInEngineFolder(name) || slices.Contains(engineFiles, name))
+	return pl.next[name] == nil && (isInEngineFolder(name) || slices.Contains(engineFiles, strings.TrimPrefix(name, siteFolder)))
 }
 
 // dropEdits gives an edited file of the engine the starter's content, or removes it.
@@ -82,7 +81,7 @@ type engineReport struct {
 
 func (pl planner) reportEngine(changes []change) engineReport {
 	var r engineReport
-	r.edits, _ = os.ReadFile(pl.app.path(editsFile)) // an earlier update may have written it
+	r.edits, _ = pl.app.read(editsFile) // an earlier update may have written it
 	for _, c := range changes {
 		if c.edits != "" {
 			r.dropped, r.edits = append(r.dropped, c.name), append(r.edits, c.edits...)
@@ -92,7 +91,7 @@ func (pl planner) reportEngine(changes []change) engineReport {
 		return r
 	}
 	for _, s := range settings {
-		own, err := os.ReadFile(pl.app.path(s.file))
+		own, err := pl.app.read(s.file)
 		if err == nil && pl.old[s.file] != nil && !slices.EqualFunc(s.pattern.FindAll(own, -1), s.pattern.FindAll(pl.old[s.file], -1), bytes.Equal) {
 			r.advice = append(r.advice, s.advice)
 		}
@@ -103,7 +102,7 @@ func (pl planner) reportEngine(changes []change) engineReport {
 		case pl.old[name] == nil && isInEngineFolder(name):
 			r.own = append(r.own, name)
 		case stays && pl.old[name] != nil:
-			if own, err := os.ReadFile(pl.app.path(name)); err == nil && !bytes.Equal(starter.WithUnixLines(own), pl.old[name]) {
+			if own, err := pl.app.read(name); err == nil && !bytes.Equal(starter.WithUnixLines(own), pl.old[name]) {
 				r.limited = append(r.limited, name)
 			}
 		}

@@ -70,7 +70,12 @@ func (r repository) commitsOf(ctx context.Context, name string) ([]string, error
 
 // filesWithMarkers returns the files that have a conflict of an update.
 func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
-	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-e", "^>>>>>>> "+newLabel, "--", ".", ":!vendor")
+	return r.filesThatMatch(ctx, "^>>>>>>> "+newLabel, ".", ":!vendor")
+}
+
+// filesThatMatch returns the files among some paths in which a line matches an extended regular expression.
+func (r repository) filesThatMatch(ctx context.Context, pattern string, paths ...string) ([]string, error) {
+	names, err := r.run(ctx, nil, append([]string{"grep", "--files-with-matches", "--no-color", "-z", "-E", "-e", pattern, "--"}, paths...)...)
 	if exitCode(err) == 1 {
 		return nil, nil
 	}

@@ -27,10 +27,15 @@ func merge(ctx context.Context, git repository, name string, v versions) (conten
 			content, isClean = other, isOtherClean
 		}
 	}
-	if formatted, err := format.Source(content); err == nil { // otherwise the markers or the compiler show the cause
-		content = formatted
+	return formatted(content), isClean, nil
+}
+
+// formatted returns Go code as gofmt writes it. Code with a mistake stays as it is, and the markers or the compiler show the cause.
+func formatted(code []byte) []byte {
+	if result, err := format.Source(code); err == nil {
+		return result
 	}
-	return content, isClean, nil
+	return code
 }
 
 // unaligned returns Go code with at most one space before each token. Strings and comments keep their spaces.

@@ -2,7 +2,6 @@ package update
 
 import (
 	"bytes"
-	"os"
 	"path"
 	"strings"
 )
@@ -29,7 +28,7 @@ func (pl planner) isOfDroppedExample(source string) bool {
 		if example == "" || exampleOf(name) != example {
 			continue
 		}
-		if own, _ := os.ReadFile(pl.app.path(name)); hasMostLines(own, old) { // a missing file has no lines
+		if own, _ := pl.app.read(name); hasMostLines(own, old) { // a missing file has no lines
 			return false
 		}
 		had = true

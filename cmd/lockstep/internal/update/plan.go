@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 
@@ -21,6 +20,7 @@ type plan struct {
 	isFirst  bool   // the application has no record yet
 	parts    []part // for the records
 	engine   engineReport
+	move     move
 }
 
 // outcome is the word with which the output names a change.
@@ -59,14 +59,14 @@ type planner struct {
 	tracked   map[string]bool
 }
 
-func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
-	tracked, err := app.git.regularFiles(ctx)
+func (app *application) plan(ctx context.Context, parts []part, m move) (plan, error) {
+	tracked, err := app.regularFiles(ctx)
 	if err != nil {
 		return plan{}, err
 	}
 	module := app.goMod.Module.Mod.Path
 	pl := planner{app: app, old: map[string][]byte{}, next: map[string][]byte{}, tracked: tracked}
-	p := plan{parts: parts, isFirst: !app.has(starter.RecordFile)}
+	p := plan{parts: parts, move: m, isFirst: !app.has(starter.RecordFile)}
 	for _, part := range parts {
 		maps.Copy(pl.old, part.old.Render(module))
 		maps.Copy(pl.next, part.today.Render(module))
@@ -79,6 +79,9 @@ func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
 	all := maps.Clone(pl.old)
 	maps.Copy(all, pl.next)
 	for _, source := range slices.Sorted(maps.Keys(all)) {
+		if m.happens() && exampleOf(source) != "" { // the application keeps its own in package site
+			continue
+		}
 		c, err := pl.planFile(ctx, source)
 		if err != nil {
 			return plan{}, fmt.Errorf("nothing has changed, because %s cannot be merged: %w", source, err)
@@ -87,6 +90,11 @@ func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
 			p.changes = append(p.changes, c)
 		}
 	}
+	oldNames, err := pl.planOldNames(m.happens())
+	if err != nil {
+		return plan{}, fmt.Errorf("nothing has changed, because %s cannot be written: %w", oldNamesFile, err)
+	}
+	p.changes = append(p.changes, oldNames...)
 	p.engine = pl.reportEngine(p.changes)
 	return p, nil
 }
@@ -99,7 +107,7 @@ func (pl planner) checkNewNames() error {
 		if pl.old[name] != nil || !pl.app.has(name) || isMigration(name) || pl.isOfDroppedExample(name) {
 			continue
 		}
-		if own, err := os.ReadFile(pl.app.path(name)); err != nil || !bytes.Equal(starter.WithUnixLines(own), next) {
+		if own, err := pl.app.read(name); err != nil || !bytes.Equal(starter.WithUnixLines(own), next) {
 			taken = append(taken, name)
 		}
 	}
@@ -118,7 +126,7 @@ func (pl planner) planFile(ctx context.Context, source string) (change, error) {
 	isMissing := !pl.app.has(c.name)
 	switch {
 	case pl.isOfDroppedExample(source):
-		return c.skip("you have deleted or replaced this example"), nil
+		return c.skip("you do not have this example"), nil
 	case isMissing && isSame:
 		return c.skip("you have deleted it"), nil
 	case isMissing && c.next == nil:
@@ -137,7 +145,7 @@ func (pl planner) planFile(ctx context.Context, source string) (change, error) {
 		return c.skip("the starter has changed it, but yours is a link or is not in Git"), nil
 	}
 	var err error
-	if c.own, err = os.ReadFile(pl.app.path(c.name)); err != nil {
+	if c.own, err = pl.app.read(c.name); err != nil {
 		return c, err
 	}
 	return pl.combine(ctx, c)
@@ -197,12 +205,24 @@ func (c change) write(o outcome, content []byte) change {
 	return c
 }
 
-// files returns all that the plan writes. The records are last, so that a killed command leaves no application that seems updated.
-func (p plan) files() ([]file, error) {
-	var files []file
+// files returns all that the plan and a move write. The records are last, so that a killed command leaves no application that seems updated.
+func (p plan) files(moved map[string][]byte) ([]file, error) {
+	contents := map[string][]byte{}
+	maps.Copy(contents, moved)
 	for _, c := range p.changes {
-		files = append(files, c.writes...)
+		for _, f := range c.writes {
+			contents[f.name] = f.content
+		}
 	}
+	var files, removals []file
+	for _, name := range slices.Sorted(maps.Keys(contents)) {
+		if contents[name] == nil {
+			removals = append(removals, file{name, nil})
+		} else {
+			files = append(files, file{name, contents[name]})
+		}
+	}
+	files = append(files, removals...)
 	if len(p.engine.dropped) > 0 {
 		files = append(files, file{editsFile, p.engine.edits})
 	}

@@ -20,6 +20,10 @@ const (
 		"So this update begins at the earlier starter, which has revision %d.\n\n"
 )
 
+func (p plan) String() string {
+	return p.listChanges() + p.listRepairs() + p.engine.String() + p.move.String()
+}
+
 // listChanges returns a line for each file and each requirement.
 func (p plan) listChanges() string {
 	var b strings.Builder

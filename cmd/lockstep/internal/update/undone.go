@@ -3,6 +3,7 @@ package update
 import (
 	"bytes"
 	"context"
+	"path"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
@@ -16,6 +17,12 @@ func (app *application) startOf(ctx context.Context, p part) (start starter.Star
 	if err != nil || !found {
 		return p.old, false, err
 	}
+	if isFlat(previous, p.old) {
+		if app.hasMostCodeOf(previous) {
+			return previous, true, nil
+		}
+		return p.old, false, nil
+	}
 	if isUndone, err = app.lacksChanges(ctx, previous, p.old); !isUndone {
 		return p.old, false, err
 	}
@@ -25,6 +32,21 @@ func (app *application) startOf(ctx context.Context, p part) (start starter.Star
 		}
 	}
 	return previous, true, nil
+}
+
+// hasMostCodeOf reports whether the main folder has most of the code that a flat starter has there.
+func (app *application) hasMostCodeOf(flat starter.Starter) bool {
+	balance := 0
+	for name := range flat.Files {
+		switch {
+		case path.Dir(name) != "." || !isCode(name) || isTest(name):
+		case app.has(name):
+			balance++
+		default:
+			balance--
+		}
+	}
+	return balance > 0
 }
 
 // previousStarter returns the starter that a part had before its record was last replaced.
@@ -52,7 +74,7 @@ func (app *application) previousStarter(ctx context.Context, p part) (s starter.
 // lacksChanges reports whether more than three quarters of the files lack the changes between two starters. A single file is no evidence,
 // because the developer may have refused its change. Nor are conflicts, or tests, from which one edit can remove the same change many times.
 func (app *application) lacksChanges(ctx context.Context, from, to starter.Starter) (bool, error) {
-	tracked, err := app.git.regularFiles(ctx)
+	tracked, err := app.regularFiles(ctx)
 	if err != nil {
 		return false, err
 	}

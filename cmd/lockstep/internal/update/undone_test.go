@@ -84,7 +84,7 @@ func TestMigrationsThatWereNeverAppliedAreNamedFirst(t *testing.T) {
 			t.Errorf("the output begins with:\n%s", first)
 		}
 	}
-	code, err := fs.ReadFile(todaysFiles, "migrate.go")
+	code, err := fs.ReadFile(todaysFiles, siteFolder+"migrate.go")
 	must(t, err)
 	if !strings.Contains(string(code), meantAsMigration.String()) {
 		t.Error("the starter has another pattern")

@@ -6,8 +6,8 @@
 //
 // Each file has three versions: the old one in the application's record, the new one in today's starter, and the developer's own.
 // An application with teams has two starters, and the command treats their files as one set (parts.go). It trusts a record only if the files
-// agree with it (undone.go). An application of 0.5 or 0.6 loses its copy of the engine of the lists (engine.go), and can get a third starter
-// in its place (aliases.go).
+// agree with it (undone.go). An application of 0.5 or 0.6 first moves to package site (move.go), and gets a file with its old names
+// (oldnames.go). It loses its copy of the engine of the lists (engine.go), and can get a third starter in its place (aliases.go).
 //
 // The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
 // (merge.go). It then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
@@ -43,6 +43,7 @@ type application struct {
 	folder string
 	goMod  *modfile.File
 	git    repository
+	moved  map[string][]byte // the files that the move of a flat application writes; nil for one that it removes
 }
 
 // Run runs the command for the application in a folder. It also returns an error if it has updated the files and the developer has to
@@ -79,6 +80,10 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 			return err
 		}
 	}
+	move, err := app.moveIfFlat(ctx, parts)
+	if err != nil {
+		return err
+	}
 	if parts, err = app.withAliases(ctx, parts, today.Aliases); err != nil {
 		return err
 	}
@@ -86,7 +91,7 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
 		return err
 	}
-	p, err := app.plan(ctx, parts)
+	p, err := app.plan(ctx, parts, move)
 	if err != nil {
 		return err
 	}
@@ -98,7 +103,7 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 		return err
 	}
 	if isDryRun {
-		_, err := fmt.Fprintf(stdout, "%s%s%s\nThis was a dry run, and nothing has changed.\n", p.listChanges(), p.listRepairs(), p.engine)
+		_, err := fmt.Fprintf(stdout, "%s\nThis was a dry run, and nothing has changed.\n", p)
 		return err
 	}
 	if err := app.git.checkCommitted(ctx); err != nil {
@@ -150,7 +155,7 @@ func (app *application) checkResolved(ctx context.Context) error {
 // apply carries out a plan. Once the files are written, it stages them and names the repairs even if a step fails, because a second run
 // does nothing.
 func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) error {
-	files, err := p.files()
+	files, err := p.files(app.moved)
 	if err != nil {
 		return err
 	}
@@ -165,7 +170,7 @@ func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) err
 		_, err := io.WriteString(stdout, text)
 		problems = append(problems, err)
 	}
-	show(p.listChanges() + p.listRepairs() + p.engine.String() + "\n")
+	show(p.String() + "\n")
 	if p.canBuild() {
 		show("Building the application and its tests, which can take a minute.\n")
 		problems = append(problems, app.build(ctx))

@@ -398,9 +398,12 @@ func TestGeneratedCodeWithTheNameOfAnExampleIsNotTouched(t *testing.T) {
 	today, err := starter.Load(todaysFiles)
 	must(t, err)
 	own, skips := texts{"migrations/003_drop.sql": "DROP TABLE notes;"}, []string{}
-	for name := range strings.FieldsSeq("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
-		own[name], skips = "", append(skips, "skipped   "+name)
+	for name := range today.Files {
+		if strings.HasPrefix(name, "features/") {
+			own[name], skips = "", append(skips, "skipped   "+name)
+		}
 	}
+	own["features"] = ""
 	p := newProject(t, today, own)
 	for _, line := range []string{"notes text:string", "--actor --shared chat"} {
 		must(t, generate.Run(p.folder, os.DirFS("../../_starter"), strings.Fields(line), io.Discard))
