@@ -112,11 +112,11 @@ func routes(a *site.App, r chi.Router) {
 }
 
 func noteKeyOf(r *http.Request) NoteKey {
-	return NoteKey{Owner: site.UserOf(r.Context()).ID, ID: r.PathValue("id")}
+	return NoteKey{Owner: site.OwnerOf(r.Context()), ID: r.PathValue("id")}
 }
 
 func showNotes(r *http.Request) (templ.Component, error) {
-	from := NoteCursor{Owner: site.UserOf(r.Context()).ID}
+	from := NoteCursor{Owner: site.OwnerOf(r.Context())}
 	query := r.URL.Query()
 	if query.Has("created") {
 		created, err := strconv.ParseInt(query.Get("created"), 10, 64)
@@ -176,7 +176,7 @@ func readNote(ctx context.Context, tx *sql.Tx, key NoteKey) (Note, error) {
 func insertNote(r *http.Request, tx *sql.Tx, in Note) error {
 	const insert = `INSERT INTO notes (id, owner, created, text) VALUES ($1, $2, $3, $4)`
 	ctx := r.Context()
-	_, err := tx.ExecContext(ctx, insert, rand.Text(), site.UserOf(ctx).ID, time.Now().UnixMicro(), in.Text)
+	_, err := tx.ExecContext(ctx, insert, rand.Text(), site.OwnerOf(ctx), time.Now().UnixMicro(), in.Text)
 	return err
 }
 
