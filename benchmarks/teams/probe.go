@@ -3,16 +3,20 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
 )
 
-// probe is added to the application, whose metrics do not count the reads of live queries.
-const probe = `package main
+// probe is added to the application, whose metrics do not count the reads of live queries. It lacks the names of its package and of the
+// application's type.
+const probe = `package %s
 
 import (
 	"encoding/json"
@@ -20,7 +24,7 @@ import (
 	"os"
 )
 
-func (a *app) serveProbe() {
+func (a *%s) serveProbe() {
 	http.ListenAndServe(os.Getenv("PROBE_ADDR"), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		json.NewEncoder(w).Encode(map[string]any{"Cookie": a.config.cookieName("session"), "Queries": a.rt.LiveQueries()})
 	}))
@@ -30,15 +34,22 @@ func (a *app) serveProbe() {
 // probeFiles returns the files with which the application in a folder is built.
 func probeFiles(folder string) (map[string]string, error) {
 	const anchor = "handler, err := a.routes()"
-	main, err := os.ReadFile(filepath.Join(folder, "main.go"))
+	server, pkg, appType := "internal/site", "site", "App"
+	if _, err := os.Stat(filepath.Join(folder, server)); errors.Is(err, fs.ErrNotExist) {
+		server, pkg, appType = ".", "main", "app" // as in release 0.6
+	}
+	main, err := os.ReadFile(filepath.Join(folder, server, "main.go"))
 	if err != nil {
 		return nil, err
 	}
 	before, after, found := strings.Cut(string(main), anchor)
 	if !found {
-		return nil, fmt.Errorf("main.go in %s lacks the line %q, before which the probe starts", folder, anchor)
+		return nil, fmt.Errorf("main.go in %s lacks the line %q, before which the probe starts", filepath.Join(folder, server), anchor)
 	}
-	files := map[string]string{"main.go": before + "go a.serveProbe(); " + anchor + after, "bench_probe.go": probe}
+	files := map[string]string{
+		path.Join(server, "main.go"):        before + "go a.serveProbe(); " + anchor + after,
+		path.Join(server, "bench_probe.go"): fmt.Sprintf(probe, pkg, appType),
+	}
 	if *profiles != "" {
 		files["bench_profiler.go"] = starter.Profiler
 	}

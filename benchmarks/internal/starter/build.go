@@ -64,14 +64,14 @@ func (r Recipe) Generate(ctx context.Context, folder string) error {
 }
 
 // Build compiles the application in a folder into the folder scratch, and returns the path of the program. files has the texts of Go files
-// by name. They add to those of the application or replace them, and its folder stays as it is.
+// by their paths in that folder. They add to those of the application or replace them, and its folder stays as it is.
 func Build(ctx context.Context, folder, scratch string, files map[string]string) (string, error) {
 	if err := os.MkdirAll(scratch, 0o750); err != nil {
 		return "", err
 	}
 	replaced := map[string]string{}
 	for name, text := range files {
-		replaced[name] = filepath.Join(scratch, name)
+		replaced[name] = filepath.Join(scratch, strings.ReplaceAll(name, "/", "-"))
 		if err := os.WriteFile(replaced[name], []byte(text), 0o600); err != nil {
 			return "", err
 		}
