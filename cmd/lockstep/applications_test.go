@@ -57,7 +57,7 @@ func (a *application) copy(t *testing.T) *shell {
 var newApplication = &application{make: func(t *testing.T) *shell {
 	s := newShell(t)
 	s.run(`go -C "$CHECKOUT" run ./cmd/lockstep new example.com/myapp "$PWD"`)
-	s.run("go list -export ./internal/... tool $(go list -f '{{range .Imports}}{{.}} {{end}}{{range .TestImports}}{{.}} {{end}}')")
+	s.run("go list -export ./... tool $(go list -f '{{range .TestImports}}{{.}} {{end}}' ./...)")
 	return s
 }}
 
@@ -65,7 +65,9 @@ var newApplication = &application{make: func(t *testing.T) *shell {
 var builtApplication = &application{make: func(t *testing.T) *shell {
 	s := newApplication.copy(t)
 	s.generate("--actor auction", assetsResource, partsResource, itemsResource, sharedProducts, customersResource, invoicesResource)
-	s.run("cp chat.go kept && go tool lockstep generate --team clients name:string && mv kept chat.go") // the chat stays the start page
+	s.run("cp features/chat/chat.go kept")
+	s.generate("--team clients name:string")
+	s.run("mv kept features/chat/chat.go") // the chat stays the start page
 	s.numberMigrations()
 	s.run(indexProducts)
 	s.run("make build")

@@ -7,8 +7,10 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -42,57 +44,74 @@ var checkedResources = []string{
 var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
 
 // sameForAllFields matches the generated tests of resources that products and deals stand for.
-var sameForAllFields = regexp.MustCompile(`^TestOnly(Users|Members)CanUse\w+s$|^TestSelected\w+AreDeleted$|^TestEditsOfOne`)
+var sameForAllFields = regexp.MustCompile(`^TestOnly(Users|Members)CanUseRows$|^TestSelectedRowsAreDeleted$|^TestEditsOfOneRow`)
 
 // generatedApplication follows the guides to teams and to related records, and has fixed and random resources. Its tests include those
 // of _starter/generated and _starter/checks.
 var generatedApplication = &application{make: func(t *testing.T) *shell {
 	s := newApplication.copy(t)
 	s.followPage(readFile(t, "../../docs/guide/teams.md"))
-	must(t, manualtest.Files{"guide_test.go": readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")}.Write(s.dir))
-	s.run("rm customers_test.go invoices_test.go") // clients and deals have the same tests
+	guideTest := readFile(t, "../../internal/repotest/testdata/manual/guide-teams_test.go.txt")
+	must(t, manualtest.Files{"guide_test.go": guideTest}.Write(s.dir))
+	s.run("rm features/customers/*_test.go features/invoices/*_test.go") // clients and deals have the same tests
 	s.followPage(otherNames.Replace(readFile(t, "../../docs/guide/related-records.md")))
-	s.run("rm composers_test.go services_test.go && make generate") // related_test.go covers these
+	s.run("rm features/composers/*_test.go features/services/*_test.go && make generate") // related_test.go covers these
 	seed := seedtest.Seed(t)
 	s.env["LOCKSTEP_TEST_SEED"] = fmt.Sprint(seed)
-	random := randomResources(rand.New(rand.NewPCG(seed, 0)))
-	t.Log(strings.Join(random, "\n"))
-	s.generate(slices.Concat(checkedResources, []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}, random)...)
+	random := rand.New(rand.NewPCG(seed, 0))
+	drawn := slices.Concat(randomResources(random), randomActors(random))
+	t.Log(strings.Join(drawn, "\n"))
+	s.generate(slices.Concat(checkedResources, []string{"--actor main", "--actor --shared blood_test", "--actor --admin series"}, drawn)...)
 	s.adoptExistingTables()
 	s.addUserField()
 	s.numberMigrations()
-	must(t, errors.Join(os.CopyFS(s.dir, os.DirFS("_starter/generated")), os.CopyFS(s.dir, os.DirFS("_starter/checks"))))
+	s.addChecks()
+	must(t, os.CopyFS(s.dir, os.DirFS("_starter/generated")))
 	return s
 }}
 
-// The tests of the starter itself run in TestNewFromACheckoutPassesItsTests.
 func TestGeneratedCodePassesItsTests(t *testing.T) {
 	t.Parallel()
 	s := generatedApplication.copy(t)
-	starterTests := s.testsIn(`"$CHECKOUT"/cmd/lockstep/_starter/myapp/*_test.go "$CHECKOUT"/cmd/lockstep/_starter/checks/*_test.go`)
+	// The tests of the starter itself run in TestNewFromACheckoutPassesItsTests. Only that of main.go depends on the generated features.
+	s.run("rm features/chat/*_test.go features/notes/*_test.go")
+	starterTests := s.testsIn(`"$CHECKOUT"/cmd/lockstep/_starter/myapp/internal/site/*_test.go "$CHECKOUT"/cmd/lockstep/_starter/checks/*`)
+	ownTests := s.testsIn(`$(find "$CHECKOUT"/cmd/lockstep/_starter/generated -name '*_test.go')`)
 	// All resources have their tests from one template, so only two of them run these on both databases, unless the test is a full one.
 	// The tests of the others take turns, or are left out if no field matters to them.
-	onBoth := s.testsIn(`products_test.go deals_test.go team*_test.go guide_test.go "$CHECKOUT"/cmd/lockstep/_starter/generated/*_test.go`)
-	skipped := [2][]string{append(slices.Clone(starterTests), ".*OnlyOnPostgreSQL"), append(slices.Clone(starterTests), ".*OnlyOnSQLite")}
-	for i, name := range s.testsIn("*_test.go") {
-		switch {
-		case full || slices.Contains(onBoth, name):
-		case sameForAllFields.MatchString(name):
-			skipped = [2][]string{append(skipped[0], name), append(skipped[1], name)}
-		default:
-			skipped[i%2] = append(skipped[i%2], name)
+	var chosen [2]map[string][]string // by database and folder
+	chosen[0], chosen[1] = map[string][]string{}, map[string][]string{}
+	turn := 0
+	for _, folder := range s.buildTests(". ./features/... ./internal/site ./internal/sitetest") {
+		isOnBoth := full || !strings.HasPrefix(folder, "./features/") || folder == "./features/products" || folder == "./features/deals"
+		for _, name := range s.testsIn(folder + "/*_test.go") {
+			var databases []int
+			switch {
+			case folder == "./internal/site" && slices.Contains(starterTests, name):
+			case strings.HasSuffix(name, "OnlyOnSQLite"):
+				databases = []int{0}
+			case strings.HasSuffix(name, "OnlyOnPostgreSQL"):
+				databases = []int{1}
+			case isOnBoth || slices.Contains(ownTests, name):
+				databases = []int{0, 1}
+			case !sameForAllFields.MatchString(name):
+				turn++
+				databases = []int{turn % 2}
+			}
+			for _, i := range databases {
+				chosen[i][folder] = append(chosen[i][folder], name)
+			}
 		}
 	}
-	s.run("go test -c -o bin/tests")
 	t.Run("SQLite", func(t *testing.T) {
 		t.Parallel()
-		s.in(t, s.dir).runTestsExcept(skipped[0])
+		s.in(t, s.dir).runTests(chosen[0])
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Parallel()
 		s := s.in(t, s.dir)
 		s.env["TEST_DATABASE_URL"] = emptyPostgres(t)
-		s.runTestsExcept(skipped[1])
+		s.runTests(chosen[1])
 	})
 }
 
@@ -103,7 +122,7 @@ func TestGeneratedCodePassesTheLinter(t *testing.T) {
 	}
 	t.Parallel()
 	s := generatedApplication.copy(t)
-	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q notes.templ internal") // the generator writes neither
+	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q features/notes internal/ui") // the generator writes neither
 	s.run("make generate && gofmt -w . && git diff --exit-code")
 
 	s.moveToFixedFolder()
@@ -150,16 +169,31 @@ func (s *shell) testsIn(files string) []string {
 	return strings.Fields(s.run(`sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' ` + files))
 }
 
-func (s *shell) runTestsExcept(names []string) {
-	s.runWithoutSkips("bin/tests -test.v -test.skip '^(" + strings.Join(names, "|") + ")$'")
+// runTests runs the tests with some names in each folder. buildTests has linked them.
+func (s *shell) runTests(byFolder map[string][]string) {
+	for _, folder := range slices.Sorted(maps.Keys(byFolder)) {
+		s.t.Run(path.Base(folder), func(t *testing.T) {
+			s.in(t, s.dir).runWithoutSkips(testsOf(folder) + " -test.v -test.run '^(" + strings.Join(byFolder[folder], "|") + ")$'")
+		})
+	}
+}
+
+// randomActors returns the arguments of several commands. Go or the application has another use for each of their names as a package.
+func randomActors(random *rand.Rand) (lines []string) {
+	names := strings.Fields("site url select import internal vendor testdata embed string ui sitetest myapp")
+	for i, n := range random.Perm(len(names)) {
+		if i == 0 || full {
+			lines = append(lines, "--actor "+[]string{"", "--admin", "--team", "--shared"}[i%4]+" "+names[n])
+		}
+	}
+	return lines
 }
 
 // randomResources returns the arguments of several commands. Their names are keywords of Go, names that the generated code uses itself,
-// irregular plurals, and the longest possible. A full run has all of them in one application, so no two may need the same identifier, as
-// lists and rows do with listRows.
+// names that main.go and the tests use, irregular plurals, and the longest possible. A full run has all of them in one application.
 func randomResources(random *rand.Rand) []string {
 	plurals := strings.Fields(`people types rows tables funcs api_keys pages errors contexts statuses filters records assets
-		maps ranges children queries keys responsibilities_of_editors`)
+		maps ranges children queries keys responsibilities_of_editors files features urls sites strings views lists values`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
 	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references file")
@@ -174,7 +208,7 @@ func randomResources(random *rand.Rand) []string {
 		flag := []string{"", "--admin", "--team", "--shared"}[i%4]
 		targets := slices.Concat(private[flag], public)
 		line, hasLabel := flag+" "+plurals[p], false
-		if random.IntN(2) == 1 && plurals[p] != "errors" { // the starter has an errorPage
+		if random.IntN(2) == 1 {
 			line += " --page"
 		}
 		for j, n := range random.Perm(len(names))[:1+random.IntN(8)] {

@@ -78,12 +78,34 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	if !slices.Contains(strings.Fields(s.run("go list -deps")), "time/tzdata") {
 		t.Error("the program has no time zones, and neither has its image")
 	}
-	must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
-	s.run("go test -c -o bin/tests && bin/tests && go test ./internal/...")
+	s.addChecks()
+	packages := s.buildTests("./...")
+	for _, folder := range packages {
+		s.run(testsOf(folder))
+	}
 	t.Run("PostgreSQL", func(t *testing.T) {
 		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-		s.runWithoutSkips("bin/tests -test.v -test.skip DaysPass") // a bubble always has SQLite
+		for _, folder := range packages {
+			s.runWithoutSkips(testsOf(folder) + " -test.v -test.skip DaysPass") // a bubble always has SQLite
+		}
 	})
+}
+
+// addChecks adds the tests of _starter/checks to package site.
+func (s *shell) addChecks() {
+	must(s.t, os.CopyFS(filepath.Join(s.dir, "internal/site"), os.DirFS("_starter/checks")))
+}
+
+// buildTests links the tests of some packages once, for several runs. It returns the folders that have tests.
+func (s *shell) buildTests(patterns string) []string {
+	s.t.Helper()
+	s.run(`go test -count=1 -exec "sh -c 'mv \$0 tests.bin'" ` + patterns)
+	return strings.Fields(s.run("find . -name tests.bin | xargs dirname | sort"))
+}
+
+// testsOf returns the command that runs what buildTests has linked for a folder.
+func testsOf(folder string) string {
+	return "cd " + folder + " && ./tests.bin"
 }
 
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
@@ -102,14 +124,14 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 			s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
 		})
 	})
-	// The changes make it pass the current starter's tests of the same faults.
+	// The changes make it pass the tests of the same faults in the starter of 0.6, whose code is in package main too.
 	t.Run("0.4", func(t *testing.T) {
 		t.Parallel()
 		s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
 		s.followUpgrading("0.4")
-		must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
-		s.run("rm table_setup_test.go") // that starter has no lists
-		expiry := strings.ReplaceAll(readFile(t, starterFolder, "expiry_test.go"), "livePath()", `"/notes"`)
+		later := filepath.Join(releasetest.Tree(t, releasetest.Release06), "cmd/lockstep", startersFolder)
+		must(t, os.CopyFS(s.dir, os.DirFS(filepath.Join(later, "checks"))))
+		expiry := strings.ReplaceAll(readFile(t, later, "myapp/expiry_test.go"), "livePath()", `"/notes"`)
 		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(expiry), 0o666))
 		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|SMTP|DeployedSite|DaysPass'")
 	})

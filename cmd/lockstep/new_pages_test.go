@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -68,16 +67,6 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	b.WaitText("[data-ls-flash] p", "The asset is saved.")
 }
 
-func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
-	seedtest.Slow(t)
-	t.Parallel()
-	s := newApplication.copy(t)
-	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")
-	s.run("go tool lockstep generate rooms name:string && go test -skip DaysPass .")
-	// The three filters are named like members of table.ListState.
-	s.run("go tool lockstep generate --team members name:string scope:enum:a,b url:bool ref:bool && go test -skip DaysPass .")
-}
-
 // nodePackage returns the folder of an npm package. If it is missing, the test is skipped, or fails if LOCKSTEP_TEST_REQUIRE_NODE=1.
 func nodePackage(t *testing.T, name string) string {
 	folder, err := filepath.Abs("../../static/node_modules/" + name)
@@ -128,7 +117,7 @@ func (b *starterBrowser) register(program *process) {
 	b.wantEntriesAfterBack("name=Ada Lovelace", ".brand")
 	b.Type("[name=password]", password)
 	b.Click("main button")
-	b.waitForLivePage("Chat")
+	b.waitForLivePage("Public chat")
 	b.WaitText("[data-ls-flash] p", "Your password is saved.")
 	b.inspect("toast")
 }

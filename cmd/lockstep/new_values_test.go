@@ -33,7 +33,7 @@ const itemsResource = "--shared items name:string 'stock:int?' 'weight:float?' '
 const switchToGerman = `sed -i.old 's/= "en-US"/= "de-DE"/; s/= "USD"/= "EUR"/' internal/ui/locale.go &&
 	cp "$CHECKOUT/cmd/lockstep/_starter/german/translations.go" internal/value &&
 	sed -i.old 's/Language: /Translate: Translate, &/' internal/value/locale.go &&
-	sed -i.old 's/RenderError: /Translate: value.Translate, &/; s|\(".*/internal/\)ui"|&; \1value"|' app.go`
+	sed -i.old 's/RenderError: /Translate: value.Translate, &/; s|\(".*/internal/\)ui"|&; \1value"|' internal/site/app.go`
 
 func TestGeneratedFieldsTakeValuesAsPeopleTypeThem(t *testing.T) {
 	t.Parallel()

@@ -4,20 +4,22 @@ package main
 
 import "github.com/lockstep-go/lockstep/internal/manualtest"
 
-// userField adds a field to User, and uses it in ownerOf. The field has the user's id, so that the generated tests still find their rows.
+// userField adds a field to User, and uses it in OwnerOf. The field has the user's id, so that the generated tests still find their rows.
+// Only a user named deputy has that of ada.
 const userField = "```diff" + `
-+++ session.go
++++ internal/site/session.go
  	Admin bool
 +	Owner string
 @@
 -	const read = ` + "`SELECT id, email, name, admin FROM users WHERE `" + `
-+	const read = ` + "`SELECT id, email, name, admin, id FROM users WHERE `" + `
++	const owner = "coalesce((SELECT a.id FROM users a WHERE a.name = 'ada' AND users.name = 'deputy'), id)"
++	const read = "SELECT id, email, name, admin, " + owner + " FROM users WHERE "
 @@
 -	err := db.QueryRowContext(ctx, read+condition, args...).Scan(&user.ID, &user.Email, &user.Name, &user.Admin)
 +	err := db.QueryRowContext(ctx, read+condition, args...).Scan(&user.ID, &user.Email, &user.Name, &user.Admin, &user.Owner)
-+++ feature.go
--	return userOf(ctx).ID
-+	return userOf(ctx).Owner
++++ internal/site/feature.go
+-	return UserOf(ctx).ID
++	return UserOf(ctx).Owner
 ` + "```\n"
 
 // addUserField makes all code fail that builds a User without readUser, and then asks for the owner.

@@ -1,4 +1,4 @@
-package main
+package site
 
 import (
 	"context"
@@ -16,6 +16,8 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // captureLog collects the log until the test ends.
@@ -31,35 +33,35 @@ func captureLog(t *testing.T) *syncBuffer {
 func TestPagesEndAlthoughRevokeFailsAtFirst(t *testing.T) {
 	for _, cause := range []string{"reset", "sign-out"} {
 		t.Run(cause, func(t *testing.T) {
-			address := emptyDatabase(t)
+			address := sitetest.EmptyDatabase(t)
 			s := openSiteOn(t, address)
-			ada := s.user("ada")
+			ada := s.User("ada")
 			s.requestLink("/forgot-password", "ada@example.com")
-			link := s.nextLink()
+			link := s.NextLink()
 
 			other := openSiteOn(t, address)
 			sameBrowser := other.Visitor()
 			here, err := url.Parse(s.URL("/"))
-			must(t, err)
+			sitetest.Must(t, err)
 			there, err := url.Parse(other.URL("/"))
-			must(t, err)
+			sitetest.Must(t, err)
 			sameBrowser.Client().Jar.SetCookies(there, ada.Client().Jar.Cookies(here))
 			openPage := sameBrowser.Get("/notes")
-			want(t, "page", openPage.URL(), "/notes")
+			sitetest.Want(t, "page", openPage.URL(), "/notes")
 
-			s.exec(`ALTER TABLE lockstep_revocations RENAME TO away`)
+			s.Exec(`ALTER TABLE lockstep_revocations RENAME TO away`)
 			if cause == "reset" {
 				form := s.Visitor().Load(link).Form("main form")
-				want(t, "next page", form.Fill("password", newPassword).Submit().Next, "/sign-in")
+				sitetest.Want(t, "next page", form.Fill("password", newPassword).Submit().Next, "/sign-in")
 			} else {
-				want(t, "status", s.post(ada, "/sign-out", `{}`), http.StatusOK)
+				sitetest.Want(t, "status", s.Post(ada, "/sign-out", `{}`), http.StatusOK)
 			}
-			s.exec(`ALTER TABLE away RENAME TO lockstep_revocations`)
-			openPage.Wait(endedPage)
+			s.Exec(`ALTER TABLE away RENAME TO lockstep_revocations`)
+			openPage.Wait(sitetest.EndedPage)
 			if cause == "reset" {
 				select {
-				case <-s.mailbox:
-				case <-other.mailbox:
+				case <-s.Mailbox:
+				case <-other.Mailbox:
 				case <-time.After(time.Minute):
 					t.Error("the user got no notice")
 				}
@@ -70,22 +72,22 @@ func TestPagesEndAlthoughRevokeFailsAtFirst(t *testing.T) {
 
 func TestSlowRequestDoesNotUndoASignOut(t *testing.T) {
 	s := openSite(t)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	address, err := url.Parse(s.URL("/"))
-	must(t, err)
+	sitetest.Must(t, err)
 	cookies := ada.Client().Jar.Cookies(address)
 	r := httptest.NewRequest(http.MethodGet, "/", nil)
 	for _, cookie := range cookies {
 		r.AddCookie(cookie)
 	}
 	slow := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		s.post(ada, "/sign-out", `{}`)
+		s.Post(ada, "/sign-out", `{}`)
 		s.sessions.Put(r.Context(), "theme", "dark")
 	})
 	s.sessions.LoadAndSave(slow).ServeHTTP(httptest.NewRecorder(), r)
 
 	ada.Client().Jar.SetCookies(address, cookies) // as the slow request's answer does
-	want(t, "page", ada.Get("/").URL(), "/sign-in")
+	sitetest.Want(t, "page", ada.Get("/").URL(), "/sign-in")
 }
 
 // The session ends after loadUser has accepted the request of a connection, so EndPages has not found the page.
@@ -104,15 +106,15 @@ func TestSlowConnectionOfAnEndedSessionGetsNoUpdates(t *testing.T) {
 					next.ServeHTTP(w, r)
 				})
 			}
-			page := s.user("ada").Load("/notes")
+			page := s.User("ada").Load("/notes")
 			_, err := s.routes()
-			must(t, err)
+			sitetest.Must(t, err)
 			router := chi.NewRouter()
 			s.live.Mount(router.With(s.sessions.LoadAndSave, s.sessions.loadUser, endSession))
 			s.Restart(s.live, router)
 
 			page.Connect()
-			want(t, "ended parts", len(page.Find(endedPage)) > 0, true)
+			sitetest.Want(t, "ended parts", len(page.Find(sitetest.EndedPage)) > 0, true)
 		})
 	}
 }
@@ -120,26 +122,26 @@ func TestSlowConnectionOfAnEndedSessionGetsNoUpdates(t *testing.T) {
 // A sign-in that has checked the old password may finish after the reset.
 func TestBrowserOfAnEarlierPasswordIsNotKnown(t *testing.T) {
 	s := openSite(t)
-	s.user("ada")
+	s.User("ada")
 	before, err := s.onlyAccount()
-	must(t, err)
+	sitetest.Must(t, err)
 	s.requestLink("/forgot-password", "ada@example.com")
-	s.Visitor().Get(s.nextLink()).Form("main form").Fill("password", newPassword).Submit()
+	s.Visitor().Get(s.NextLink()).Form("main form").Fill("password", newPassword).Submit()
 
 	w := httptest.NewRecorder()
-	must(t, s.rememberBrowser(w, httptest.NewRequest(http.MethodPost, "/", nil), before))
+	sitetest.Must(t, s.rememberBrowser(w, httptest.NewRequest(http.MethodPost, "/", nil), before))
 	known, err := s.isKnownBrowser(context.Background(), w.Result().Cookies()[0].Value, before.email)
-	must(t, err)
-	want(t, "known", known, false)
+	sitetest.Must(t, err)
+	sitetest.Want(t, "known", known, false)
 }
 
 func TestLogHasFailedSignInsAndLimitsButNothingTyped(t *testing.T) {
 	logged := captureLog(t)
 	s := openSite(t)
-	s.user("ada")
+	s.User("ada")
 	acc, err := s.onlyAccount()
-	must(t, err)
-	stranger := s.from("203.0.113.1")
+	sitetest.Must(t, err)
+	stranger := s.From("203.0.113.1")
 	trySignIn(stranger, "typed@example.com", "typed password")
 	for range 11 {
 		trySignIn(stranger, "ada@example.com", "typed password")
@@ -147,7 +149,7 @@ func TestLogHasFailedSignInsAndLimitsButNothingTyped(t *testing.T) {
 	for range 4 {
 		s.requestLink("/forgot-password", "typed@example.com")
 	}
-	trySignIn(s.from("203.0.113.2"), "ada@example.com", password)
+	trySignIn(s.From("203.0.113.2"), "ada@example.com", password)
 
 	for line, times := range map[string]int{
 		`WARN msg="wrong password" user="" address=203.0.113.1`:                                   1,
@@ -160,7 +162,7 @@ func TestLogHasFailedSignInsAndLimitsButNothingTyped(t *testing.T) {
 		"@example.com": 0,
 		password:       0,
 	} {
-		want(t, line, strings.Count(logged.String(), line), times)
+		sitetest.Want(t, line, strings.Count(logged.String(), line), times)
 	}
 }
 
@@ -170,9 +172,9 @@ func TestEasyPasswordIsRefusedButStillSignsIn(t *testing.T) {
 		repeated = "This password is a short text with repeats, spaces or a number, so it is easy to guess. Choose a few unrelated words."
 	)
 	s := openSite(t)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	s.requestLink("/register", "ben@example.com")
-	form := s.Visitor().Get(s.nextLink()).Form("main form").Fill("name", "Ben")
+	form := s.Visitor().Get(s.NextLink()).Form("main form").Fill("name", "Ben")
 	for easy, refusal := range map[string]string{
 		"passwordpassword":      common,
 		"passwordpassword1!":    common,
@@ -185,16 +187,16 @@ func TestEasyPasswordIsRefusedButStillSignsIn(t *testing.T) {
 		"Grüße!grüße!Grüße":     repeated,
 	} {
 		form.Fill("password", easy).Submit()
-		want(t, "registration with "+easy, form.Errors()["password"], refusal)
-		want(t, "change to "+easy, tryChange(ada, password, easy), refusal)
+		sitetest.Want(t, "registration with "+easy, form.Errors()["password"], refusal)
+		sitetest.Want(t, "change to "+easy, tryChange(ada, password, easy), refusal)
 	}
-	want(t, "the same word at both ends", tryChange(ada, password, "tea with my tea"), "")
+	sitetest.Want(t, "the same word at both ends", tryChange(ada, password, "tea with my tea"), "")
 
 	hash, err := hashPassword(t.Context(), "passwordpassword")
-	must(t, err)
-	must(t, s.db.exec(t.Context(), `UPDATE users SET password_hash = $1 WHERE name = 'ada'`, hash))
-	want(t, "sign-in with a stored one", trySignIn(s.Visitor(), "ada@example.com", "passwordpassword"), "")
-	want(t, "change from it", tryChange(ada, "passwordpassword", newPassword), "")
+	sitetest.Must(t, err)
+	sitetest.Must(t, s.db.exec(t.Context(), `UPDATE users SET password_hash = $1 WHERE name = 'ada'`, hash))
+	sitetest.Want(t, "sign-in with a stored one", trySignIn(s.Visitor(), "ada@example.com", "passwordpassword"), "")
+	sitetest.Want(t, "change from it", tryChange(ada, "passwordpassword", newPassword), "")
 }
 
 // guessSlowly sends wrong passwords, five at once, and lets the limits of 15 minutes expire between them.
@@ -203,98 +205,96 @@ func (s site) guessSlowly(browser *webtest.Visitor, email string, count int) {
 		var guesses sync.WaitGroup
 		for range min(count, 5) {
 			guesses.Go(func() {
-				status := s.post(browser, "/sign-in", fmt.Sprintf(`{"email": %q, "password": "guess"}`, email))
-				want(s.t, "status of a guess", status, http.StatusUnprocessableEntity)
+				status := s.Post(browser, "/sign-in", fmt.Sprintf(`{"email": %q, "password": "guess"}`, email))
+				sitetest.Want(s.t, "status of a guess", status, http.StatusUnprocessableEntity)
 			})
 		}
 		guesses.Wait()
-		s.exec(`UPDATE attempts SET expires = 0`)
+		s.Exec(`UPDATE attempts SET expires = 0`)
 	}
 }
 
 func TestStrangerHasEightyGuessesAndDoesNotLockTheUserOut(t *testing.T) {
 	logged := captureLog(t)
 	s := openSite(t)
-	ada, ben := s.user("ada"), s.user("ben")
+	ada, ben := s.User("ada"), s.User("ben")
 	signIn := func(browser *webtest.Visitor) string { return trySignIn(browser, "ada@example.com", password) }
 	s.guessSlowly(s.Visitor(), "ada@example.com", 79)
 	s.guessSlowly(ben, "ada@example.com", 1)
 	if answer := signIn(s.Visitor()); answer != wrongPassword {
 		t.Fatalf("the right password after 80 wrong ones gets %q", answer)
 	}
-	want(t, "ben's browser", signIn(ben), wrongPassword)
-	want(t, "ben's account", trySignIn(s.Visitor(), "ben@example.com", password), "")
-	notice := s.nextMail()
-	want(t, "notice", notice.to+": "+notice.subject, "ada@example.com: Many wrong passwords for your account at "+appName)
-	want(t, "lines in the log", strings.Count(logged.String(), `WARN msg="too many wrong passwords in a row"`), 2)
+	sitetest.Want(t, "ben's browser", signIn(ben), wrongPassword)
+	sitetest.Want(t, "ben's account", trySignIn(s.Visitor(), "ben@example.com", password), "")
+	notice := s.NextMail()
+	sitetest.Want(t, "notice", notice.To+": "+notice.Subject, "ada@example.com: Many wrong passwords for your account at "+appName)
+	sitetest.Want(t, "lines in the log", strings.Count(logged.String(), `WARN msg="too many wrong passwords in a row"`), 2)
 
 	s.guessSlowly(s.Visitor(), "ada@example.com", 25)
-	want(t, "ada's browser", signIn(ada), "")
-	want(t, "a new browser after that", signIn(s.Visitor()), "")
-	want(t, "further e-mails", len(s.mailbox), 0)
+	sitetest.Want(t, "ada's browser", signIn(ada), "")
+	sitetest.Want(t, "a new browser after that", signIn(s.Visitor()), "")
+	sitetest.Want(t, "further e-mails", len(s.Mailbox), 0)
 }
 
 func TestStolenSessionDoesNotKeepItsUserFromChangingThePassword(t *testing.T) {
 	s := openSite(t)
-	ada, thief := s.user("ada"), s.Visitor()
+	ada, thief := s.User("ada"), s.Visitor()
 	trySignIn(thief, "ada@example.com", password)
-	s.exec(`DELETE FROM browsers`) // the thief has only the cookie of the session
+	s.Exec(`DELETE FROM browsers`) // the thief has only the cookie of the session
 	trySignIn(ada, "ada@example.com", password)
-	s.exec(`INSERT INTO password_failures SELECT id, password_version, 99 FROM users`)
-	want(t, "a guess", tryChange(thief, "guess", newPassword), "This password is wrong.")
-	want(t, "her change", tryChange(ada, password, newPassword), "")
+	s.Exec(`INSERT INTO password_failures SELECT id, password_version, 99 FROM users`)
+	sitetest.Want(t, "a guess", tryChange(thief, "guess", newPassword), "This password is wrong.")
+	sitetest.Want(t, "her change", tryChange(ada, password, newPassword), "")
 }
 
 func TestHundredWrongPasswordsNeedAReset(t *testing.T) {
 	s := openSite(t)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	s.guessSlowly(ada, "ada@example.com", 99)
-	want(t, "a guess in her session", tryChange(ada, "guess", newPassword), "This password is wrong.")
+	sitetest.Want(t, "a guess in her session", tryChange(ada, "guess", newPassword), "This password is wrong.")
 	if answer := trySignIn(ada, "ada@example.com", password); answer != wrongPassword {
 		t.Fatalf("the right password after 100 wrong ones gets %q", answer)
 	}
-	want(t, "a change", tryChange(ada, password, newPassword), "This password is wrong.")
-	s.nextMail() // the notice
+	sitetest.Want(t, "a change", tryChange(ada, password, newPassword), "This password is wrong.")
+	s.NextMail() // the notice
 
 	s.requestLink("/forgot-password", "ada@example.com")
-	s.Visitor().Get(s.nextLink()).Form("main form").Fill("password", newPassword).Submit()
-	want(t, "after the reset", trySignIn(s.Visitor(), "ada@example.com", newPassword), "")
+	s.Visitor().Get(s.NextLink()).Form("main form").Fill("password", newPassword).Submit()
+	sitetest.Want(t, "after the reset", trySignIn(s.Visitor(), "ada@example.com", newPassword), "")
 }
 
 func TestGuessesAtAnAddressWithoutAPasswordGetTheSameAnswersAndSendNothing(t *testing.T) {
 	s := openSite(t)
 	s.requestLink("/register", "ada@example.com")
-	s.nextLink()
+	s.NextLink()
 	for _, email := range []string{"ada@example.com", "eve@example.com"} {
 		s.guessSlowly(s.Visitor(), email, 80)
-		want(t, email, trySignIn(s.Visitor(), email, password), wrongPassword)
+		sitetest.Want(t, email, trySignIn(s.Visitor(), email, password), wrongPassword)
 	}
-	want(t, "e-mails", len(s.mailbox), 0)
+	sitetest.Want(t, "e-mails", len(s.Mailbox), 0)
 }
 
 func TestRefusedFormDoesNotSendAPasswordBack(t *testing.T) {
-	ada := openSite(t).user("ada")
+	ada := openSite(t).User("ada")
 	ada.Load("/sign-in").Form("main form").Fill("email", "ada@example.com").Fill("password", "typed-secret").Submit()
 	ada.Load("/change-password").Form("main form").Fill("current", "typed-secret").Fill("password", "another-typed-secret").Submit()
-	want(t, "a page has a password", strings.Contains(ada.Received(), "typed-secret"), false)
+	sitetest.Want(t, "a page has a password", strings.Contains(ada.Received(), "typed-secret"), false)
 }
 
 func TestStyleSheetHidesNotesWhenAnotherUserSignsIn(t *testing.T) {
 	sheet, err := assets.ReadFile("assets/app.css")
-	must(t, err)
+	sitetest.Must(t, err)
 	hidden := regexp.MustCompile(`\*/\n([^{/]*data-ls-status[^{]*) \{\s*display: none`).FindSubmatch(sheet)[1]
 
 	s := openSite(t)
-	s.user("ben")
-	shared := s.user("ada")
+	s.User("ben")
+	shared := s.User("ada")
 	editor := shared.Get(addNote(shared, "Buy a present for Ben"))
-	want(t, "hidden at first", len(editor.Find(string(hidden))), 0)
+	sitetest.Want(t, "hidden at first", len(editor.Find(string(hidden))), 0)
 	trySignIn(shared, "ben@example.com", password)
 	editor.Wait(string(hidden))
 }
 
-// onlyAccount works with this starter and with that of 0.4.
-func (s site) onlyAccount() (acc account, err error) {
-	err = s.db.QueryRow(selectAccount).Scan(&acc.id, &acc.email, &acc.name, &acc.passwordHash, &acc.passwordVersion)
-	return acc, err
+func (s site) onlyAccount() (account, error) {
+	return accountFrom(s.db.QueryRow(selectAccount))
 }

@@ -1,4 +1,4 @@
-package main
+package site
 
 import (
 	"context"
@@ -11,13 +11,15 @@ import (
 	"testing"
 	"testing/fstest"
 	"time"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // runCommand runs "myapp admin" with a DATABASE_URL, and returns its output with its log and its error, and its exit code.
 func runCommand(t *testing.T, address, line string) (string, int) {
 	t.Setenv("DATABASE_URL", address)
 	out, err := os.Create(filepath.Join(t.TempDir(), "output"))
-	must(t, err)
+	sitetest.Must(t, err)
 	stdout, stderr, logged := os.Stdout, os.Stderr, log.Writer()
 	os.Stdout, os.Stderr = out, out
 	log.SetOutput(out)
@@ -27,9 +29,9 @@ func runCommand(t *testing.T, address, line string) (string, int) {
 	os.Stdout, os.Stderr = stdout, stderr
 	log.SetOutput(logged)
 
-	must(t, out.Close())
+	sitetest.Must(t, out.Close())
 	printed, err := os.ReadFile(out.Name())
-	must(t, err)
+	sitetest.Must(t, err)
 	if code, ok := errors.AsType[exitCode](failure); ok || failure == nil {
 		return string(printed), int(code)
 	}
@@ -43,29 +45,45 @@ func wantCommand(t *testing.T, address, line string, code int, text string) {
 	}
 }
 
-// stoppedSite returns the database of an application that has run once. Commands then wait for no report of a process.
-func stoppedSite(t *testing.T, address string) site {
+// stoppedApp has run once, and only its database is open. Commands then wait for no report of a process.
+type stoppedApp struct {
+	*App
+	t *testing.T
+}
+
+func stoppedSite(t *testing.T, address string) stoppedApp {
 	a, err := openApp(t.Context(), config{databaseURL: address})
-	must(t, err)
-	must(t, a.rt.Close())
-	t.Cleanup(func() { must(t, a.close()) })
-	return site{app: a, t: t}
+	sitetest.Must(t, err)
+	sitetest.Must(t, a.rt.Close())
+	t.Cleanup(func() { sitetest.Must(t, a.close()) })
+	return stoppedApp{App: a, t: t}
+}
+
+func (s stoppedApp) exec(statement string) {
+	s.t.Helper()
+	sitetest.Must(s.t, s.db.exec(s.t.Context(), statement))
+}
+
+func (s stoppedApp) count(table string) (count int) {
+	s.t.Helper()
+	sitetest.Must(s.t, s.db.QueryRow(`SELECT count(*) FROM `+table).Scan(&count))
+	return count
 }
 
 func TestCommandWithoutADatabaseCreatesNothing(t *testing.T) {
 	t.Chdir(t.TempDir())
 	wantCommand(t, "", "problems", 1, "open DATABASE_URL")
 	wantCommand(t, "", "grant ada@example.com", 1, "open DATABASE_URL")
-	wantCommand(t, emptyDatabase(t), "problems", 1, "start the application once")
+	wantCommand(t, sitetest.EmptyDatabase(t), "problems", 1, "start the application once")
 	wantCommand(t, "", "help", 0, "dead-letters")
 	wantCommand(t, "", "--help", 0, "grant EMAIL")
 	entries, err := os.ReadDir(".")
-	must(t, err)
-	want(t, "files", len(entries), 0)
+	sitetest.Must(t, err)
+	sitetest.Want(t, "files", len(entries), 0)
 }
 
 func TestCommandsOfANewBuildWorkWithoutItsMigration(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	s := stoppedSite(t, address)
 	s.exec(`DROP TABLE notes`) // which a live query reads
 	s.exec(`DELETE FROM goose_db_version WHERE version_id = 2`)
@@ -75,11 +93,11 @@ func TestCommandsOfANewBuildWorkWithoutItsMigration(t *testing.T) {
 	for _, line := range []string{"runs check", "status", "doctor", "grant ada@example.com"} {
 		wantCommand(t, address, line, 0, "")
 	}
-	want(t, "applied", s.count(`goose_db_version WHERE version_id = 2`), 0)
+	sitetest.Want(t, "applied", s.count(`goose_db_version WHERE version_id = 2`), 0)
 }
 
 func TestDoctorReportsDroppedTriggers(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	stoppedSite(t, address)
 	wantCommand(t, address, "triggers --drop", 0, "dropped triggers on notes")
 	wantCommand(t, address, "doctor", 0, "these tables have no triggers: notes")
@@ -88,17 +106,17 @@ func TestDoctorReportsDroppedTriggers(t *testing.T) {
 }
 
 func TestProblemsNamesAMigrationThatWaits(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	s := stoppedSite(t, address)
 	const addUser = `INSERT INTO users (id, email, created) VALUES ($1, $1, 0)`
 	long, err := s.db.BeginTx(t.Context(), nil)
-	must(t, err)
+	sitetest.Must(t, err)
 	_, err = long.Exec(addUser, "ada")
-	must(t, err)
+	sitetest.Must(t, err)
 	answer := "the migration 900_test.sql waits for the write lock"
 	if isPostgres(address) {
 		var pid int
-		must(t, long.QueryRow(`SELECT pg_backend_pid()`).Scan(&pid))
+		sitetest.Must(t, long.QueryRow(`SELECT pg_backend_pid()`).Scan(&pid))
 		answer = fmt.Sprintf("900_test.sql waits for a lock on users of the session with pid %d,", pid)
 	}
 	files := withMigrations(t, "-- +goose Up\nCREATE TABLE invoices (owner text REFERENCES users);")
@@ -114,40 +132,40 @@ func TestProblemsNamesAMigrationThatWaits(t *testing.T) {
 		time.Sleep(time.Second)
 	}
 	if isPostgres(address) {
-		must(t, s.db.exec(ctx, addUser, "ben"))
+		sitetest.Must(t, s.db.exec(ctx, addUser, "ben"))
 	}
-	must(t, long.Commit())
-	must(t, <-migrated)
-	want(t, "invoices", s.count("invoices"), 0)
+	sitetest.Must(t, long.Commit())
+	sitetest.Must(t, <-migrated)
+	sitetest.Want(t, "invoices", s.count("invoices"), 0)
 }
 
 func TestMigrationThatArrivesLateIsApplied(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	s := stoppedSite(t, address)
 	const later = "-- +goose Up\nCREATE TABLE colors (name text);"
-	must(t, migrate(t.Context(), address, withMigrations(t, "", later)))
-	must(t, migrate(t.Context(), address, withMigrations(t, "-- +goose Up\nCREATE TABLE tags (name text);", later)))
-	want(t, "both tables", s.count("tags, colors"), 0)
+	sitetest.Must(t, migrate(t.Context(), address, withMigrations(t, "", later)))
+	sitetest.Must(t, migrate(t.Context(), address, withMigrations(t, "-- +goose Up\nCREATE TABLE tags (name text);", later)))
+	sitetest.Want(t, "both tables", s.count("tags, colors"), 0)
 }
 
 func TestMigrationsRunInTheOrderOfTheirNumbersAndNotOfTheirNames(t *testing.T) {
 	files := withMigrations(t, "-- +goose Up\nCREATE TABLE tags (name text);").(fstest.MapFS)
 	files["migrations/20270102150405_color.sql"] = &fstest.MapFile{Data: []byte("-- +goose Up\nALTER TABLE tags ADD COLUMN color text;")}
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	s := stoppedSite(t, address)
-	must(t, migrate(t.Context(), address, files))
-	want(t, "the new column", s.count("tags WHERE color = ''"), 0)
+	sitetest.Must(t, migrate(t.Context(), address, files))
+	sitetest.Want(t, "the new column", s.count("tags WHERE color = ''"), 0)
 }
 
 func TestSQLiteMigrationWithoutATransactionThatBreaksAForeignKeyFailsAtEachStart(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "app.db")
-	addNote(openSiteOn(t, file).user("ada"), "Buy milk")
+	addNote(openSiteOn(t, file).User("ada"), "Buy milk")
 	for range 2 {
 		err := migrate(t.Context(), file, withMigrations(t, "-- +goose NO TRANSACTION\n-- +goose Up\nDELETE FROM users;"))
 		wantError(t, err, "900_test.sql")
 		wantError(t, err, "refers to a missing row of users")
 	}
-	must(t, migrate(t.Context(), file, migrations)) // the earlier build still starts
+	sitetest.Must(t, migrate(t.Context(), file, migrations)) // the earlier build still starts
 }
 
 func TestCommandTriesTheMailServerWithoutADatabase(t *testing.T) {
@@ -172,5 +190,5 @@ func TestCommandTriesTheMailServerWithoutADatabase(t *testing.T) {
 	if len(server.received) != 1 {
 		t.Fatalf("the server has %d e-mails, want 1", len(server.received))
 	}
-	want(t, "recipient", (<-server.received).recipient, "TO:<ada@example.com>")
+	sitetest.Want(t, "recipient", (<-server.received).recipient, "TO:<ada@example.com>")
 }

@@ -1,4 +1,4 @@
-package main
+package site
 
 import (
 	"bytes"
@@ -17,11 +17,13 @@ import (
 	"testing/fstest"
 
 	"github.com/jackc/pgx/v5/pgproto3"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // serializableDatabase returns an empty database whose default isolation level is SERIALIZABLE, as SQLite's always is.
 func serializableDatabase(t *testing.T) string {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	if isPostgres(address) {
 		address += "&default_transaction_isolation=serializable"
 	}
@@ -32,10 +34,10 @@ func serializableDatabase(t *testing.T) string {
 func withMigrations(t *testing.T, scripts ...string) fs.FS {
 	files := fstest.MapFS{}
 	names, err := fs.Glob(migrations, "migrations/*.sql")
-	must(t, err)
+	sitetest.Must(t, err)
 	for _, name := range names {
 		content, err := migrations.ReadFile(name)
-		must(t, err)
+		sitetest.Must(t, err)
 		files[name] = &fstest.MapFile{Data: content}
 	}
 	for i, script := range scripts {
@@ -65,46 +67,46 @@ ALTER TABLE new_notes RENAME TO notes;
 func TestSQLiteRebuildKeepsNotesAndSessions(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "app.db")
 	s := openSiteOn(t, file)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	addNote(ada, "Buy milk")
 
-	must(t, migrate(t.Context(), file, withMigrations(t,
+	sitetest.Must(t, migrate(t.Context(), file, withMigrations(t,
 		"-- +goose NO TRANSACTION\n-- +goose Up\nPRAGMA foreign_keys=OFF;\nBEGIN;"+rebuildUsers+"PRAGMA foreign_key_check;\nCOMMIT;\nPRAGMA foreign_keys=ON;",
 		"-- +goose Up"+rebuildUsers,
 		"-- +goose Up\nPRAGMA foreign_keys=OFF;"+rebuildUsers+rebuildNotes+"PRAGMA foreign_keys=ON;",
 	)))
-	want(t, "rebuilt", s.count(`sqlite_schema WHERE name = 'users' AND sql LIKE '%CHECK%'`), 1)
-	want(t, "notes", s.count("notes"), 1)
-	want(t, "the note in ada's session", ada.Get("/notes").Text("li span"), "Buy milk")
+	sitetest.Want(t, "rebuilt", s.Count(`sqlite_schema WHERE name = 'users' AND sql LIKE '%CHECK%'`), 1)
+	sitetest.Want(t, "notes", s.Count("notes"), 1)
+	sitetest.Want(t, "the note in ada's session", ada.Get("/notes").Text("li span"), "Buy milk")
 
 	openSiteOn(t, file)
-	want(t, "the next start installs the triggers", s.count(`sqlite_schema WHERE type = 'trigger' AND tbl_name = 'notes'`) > 0, true)
-	s.exec(`DELETE FROM users`)
-	want(t, "notes of a deleted user", s.count("notes"), 0)
+	sitetest.Want(t, "the next start installs the triggers", s.Count(`sqlite_schema WHERE type = 'trigger' AND tbl_name = 'notes'`) > 0, true)
+	s.Exec(`DELETE FROM users`)
+	sitetest.Want(t, "notes of a deleted user", s.Count("notes"), 0)
 }
 
 func TestSQLiteMigrationThatBreaksAForeignKeyIsRolledBack(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "app.db")
 	s := openSiteOn(t, file)
-	addNote(s.user("ada"), "Buy milk")
+	addNote(s.User("ada"), "Buy milk")
 	err := migrate(t.Context(), file, withMigrations(t, "-- +goose Up\nDELETE FROM users;"))
 	wantError(t, err, "900_test.sql")
 	wantError(t, err, "refers to a missing row of users")
-	want(t, "users", s.count("users"), 1)
+	sitetest.Want(t, "users", s.Count("users"), 1)
 }
 
 func TestMigrationWithoutAStatementWaits(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	s := openSiteOn(t, address)
 	for _, script := range []string{"", "-- +goose Up\n\n-- later\n", "-- +goose Up\nCREATE TABLE tags (name text);"} {
-		must(t, migrate(t.Context(), address, withMigrations(t, script)))
+		sitetest.Must(t, migrate(t.Context(), address, withMigrations(t, script)))
 	}
-	want(t, "tags", s.count("tags"), 0)
-	must(t, migrate(t.Context(), address, migrations)) // an earlier build starts after a rollback
+	sitetest.Want(t, "tags", s.Count("tags"), 0)
+	sitetest.Must(t, migrate(t.Context(), address, migrations)) // an earlier build starts after a rollback
 }
 
 func TestFileThatGooseWouldSkipStopsTheStart(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	with := func(name string) fs.FS {
 		files := withMigrations(t).(fstest.MapFS)
 		files["migrations/"+name] = &fstest.MapFile{Data: []byte("-- +goose Up\nCREATE TABLE tags (name text);")}
@@ -117,38 +119,38 @@ func TestFileThatGooseWouldSkipStopsTheStart(t *testing.T) {
 		}
 	}
 	for name := range strings.FieldsSeq("README.md 901_a.sql~ 901_a.sql.orig helper.go 901_a.sql") {
-		must(t, migrate(t.Context(), address, with(name)))
+		sitetest.Must(t, migrate(t.Context(), address, with(name)))
 	}
-	want(t, "tags", openSiteOn(t, address).count("tags"), 0)
+	sitetest.Want(t, "tags", openSiteOn(t, address).Count("tags"), 0)
 }
 
 func TestRowWithoutItsParentStopsNoMigration(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "app.db")
 	s := openSiteOn(t, file)
-	addNote(s.user("ada"), "Buy milk")
+	addNote(s.User("ada"), "Buy milk")
 	other, err := sql.Open("sqlite", file+"?_pragma=busy_timeout(20000)") // with foreign keys off
-	must(t, err)
+	sitetest.Must(t, err)
 	_, err = other.Exec(`DELETE FROM users`)
-	must(t, errors.Join(err, other.Close()))
-	must(t, migrate(t.Context(), file, withMigrations(t, "-- +goose Up"+rebuildNotes)))
-	want(t, "notes", s.count("notes"), 1)
+	sitetest.Must(t, errors.Join(err, other.Close()))
+	sitetest.Must(t, migrate(t.Context(), file, withMigrations(t, "-- +goose Up"+rebuildNotes)))
+	sitetest.Want(t, "notes", s.Count("notes"), 1)
 }
 
 func TestSettingOfAMigrationDoesNotReachTheNext(t *testing.T) {
-	address := emptyDatabase(t)
+	address := sitetest.EmptyDatabase(t)
 	if !isPostgres(address) {
 		t.Skip("TEST_DATABASE_URL is not set")
 	}
-	must(t, migrate(t.Context(), address, withMigrations(t,
+	sitetest.Must(t, migrate(t.Context(), address, withMigrations(t,
 		"-- +goose Up\nSET statement_timeout = 54321;",
 		"-- +goose Up\nCREATE TABLE limits AS SELECT current_setting('statement_timeout') AS value;",
 	)))
-	want(t, "files with the limit", openSiteOn(t, address).count("limits WHERE value = '54321ms'"), 0)
+	sitetest.Want(t, "files with the limit", openSiteOn(t, address).Count("limits WHERE value = '54321ms'"), 0)
 }
 
 func TestProcessesThatStartTogetherMigrateOnce(t *testing.T) {
 	address := serializableDatabase(t)
-	must(t, migrate(t.Context(), address, migrations)) // on an empty database, goose's own retries keep the processes apart
+	sitetest.Must(t, migrate(t.Context(), address, migrations)) // on an empty database, goose's own retries keep the processes apart
 	scripts := []string{"-- +goose Up\nCREATE TABLE runs (n integer);", "-- +goose Up\nINSERT INTO runs VALUES (1);"}
 	if isPostgres(address) {
 		scripts[0] += "\nSELECT pg_sleep(0.3);"
@@ -157,10 +159,10 @@ func TestProcessesThatStartTogetherMigrateOnce(t *testing.T) {
 	files := withMigrations(t, scripts...)
 	var starting sync.WaitGroup
 	for range 4 {
-		starting.Go(func() { want(t, "migrate", migrate(t.Context(), address, files), nil) })
+		starting.Go(func() { sitetest.Want(t, "migrate", migrate(t.Context(), address, files), nil) })
 	}
 	starting.Wait()
-	want(t, "runs", openSiteOn(t, address).count("runs"), 1)
+	sitetest.Want(t, "runs", openSiteOn(t, address).Count("runs"), 1)
 }
 
 func TestApplicationsStartTogether(t *testing.T) {
@@ -169,27 +171,27 @@ func TestApplicationsStartTogether(t *testing.T) {
 	for range 4 {
 		starting.Go(func() {
 			a, err := openApp(t.Context(), config{databaseURL: address})
-			want(t, "open", err, nil)
+			sitetest.Want(t, "open", err, nil)
 			if err == nil {
-				want(t, "close", a.close(), nil)
+				sitetest.Want(t, "close", a.close(), nil)
 			}
 		})
 	}
 	starting.Wait()
-	addNote(openSiteOn(t, address).user("ada"), "Buy milk")
+	addNote(openSiteOn(t, address).User("ada"), "Buy milk")
 }
 
 func TestPostgreSQLAddressMayHaveAPoolSizeAndAStandbyFirst(t *testing.T) {
 	if os.Getenv("TEST_DATABASE_URL") == "" {
 		t.Skip("TEST_DATABASE_URL is not set")
 	}
-	address, err := url.Parse(emptyDatabase(t))
-	must(t, err)
+	address, err := url.Parse(sitetest.EmptyDatabase(t))
+	sitetest.Must(t, err)
 	address.Host = startStandby(t, address.Host) + "," + address.Host
 	address.RawQuery += "&pool_max_conns=2&sslmode=disable"
 	s := openSiteOn(t, address.String())
-	addNote(s.user("ada"), "Buy milk")
-	want(t, "connections", s.db.Stats().MaxOpenConnections, 2)
+	addNote(s.User("ada"), "Buy milk")
+	sitetest.Want(t, "connections", s.db.Stats().MaxOpenConnections, 2)
 }
 
 // startStandby returns the address of a proxy whose sessions on the primary are read-only, as those of a standby are.
@@ -198,7 +200,7 @@ func startStandby(t *testing.T, primary string) string {
 		primary += ":5432"
 	}
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
+	sitetest.Must(t, err)
 	t.Cleanup(func() { _ = listener.Close() })
 	go func() {
 		for {

@@ -1,4 +1,4 @@
-package main
+package site
 
 import (
 	"io"
@@ -6,6 +6,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // export is an ordinary handler in the group "users". No rule protects it.
@@ -28,12 +30,12 @@ func TestOrdinaryHandlerAnswersOnlyUsers(t *testing.T) {
 			r.Header.Set("Content-Type", contentType)
 			stranger := httptest.NewRecorder()
 			export.ServeHTTP(stranger, r)
-			want(t, what+": status", stranger.Code, refusal)
-			want(t, what+": the stranger has the notes", strings.Contains(stranger.Body.String(), "all notes"), false)
+			sitetest.Want(t, what+": status", stranger.Code, refusal)
+			sitetest.Want(t, what+": the stranger has the notes", strings.Contains(stranger.Body.String(), "all notes"), false)
 
 			user := httptest.NewRecorder()
-			export.ServeHTTP(user, r.WithContext(withUser(r.Context(), User{ID: "ada"})))
-			want(t, what+": the user's answer", user.Body.String(), "all notes")
+			export.ServeHTTP(user, r.WithContext(WithUser(r.Context(), User{ID: "ada"})))
+			sitetest.Want(t, what+": the user's answer", user.Body.String(), "all notes")
 		}
 	}
 }
@@ -62,6 +64,6 @@ func TestStrangersPostLeadsBackOnlyToAPageOfThisSite(t *testing.T) {
 		if !strings.HasPrefix(location, "/sign-in") {
 			t.Fatalf("the POST from %q leads to %q", c.referer, location)
 		}
-		want(t, "the page after a POST from "+c.referer, returnAddress(httptest.NewRequest(http.MethodGet, location, nil)), c.page)
+		sitetest.Want(t, "the page after a POST from "+c.referer, returnAddress(httptest.NewRequest(http.MethodGet, location, nil)), c.page)
 	}
 }

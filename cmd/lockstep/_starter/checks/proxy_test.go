@@ -1,9 +1,11 @@
-package main
+package site
 
 import (
 	"fmt"
 	"net/http"
 	"testing"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 const cdnNetworks = "198.51.100.0/24 2001:db8:cd::/48"
@@ -20,7 +22,7 @@ func throughFly(peer, sent string) http.Header {
 
 func TestVisitorsOfACDNBeforeFlyHaveTheirOwnLimits(t *testing.T) {
 	cfg, err := loadConfig(production(t, map[string]string{"FLY_APP_NAME": "app", "TRUSTED_PROXIES": cdnNetworks}))
-	must(t, err)
+	sitetest.Must(t, err)
 	s := openSite(t)
 	s.config.clientAddress = func(r *http.Request) string {
 		r = r.Clone(r.Context())
@@ -30,11 +32,11 @@ func TestVisitorsOfACDNBeforeFlyHaveTheirOwnLimits(t *testing.T) {
 	register := func(name, forwarded string) int {
 		browser := s.Visitor()
 		browser.Header = throughFly("198.51.100.3", forwarded)
-		return s.post(browser, "/register", `{"email": "`+name+`@example.com"}`)
+		return s.Post(browser, "/register", `{"email": "`+name+`@example.com"}`)
 	}
 	for i := range 30 {
-		want(t, "registration", register(fmt.Sprint("eve", i), fmt.Sprintf("192.0.2.%d,203.0.113.1", i)), http.StatusOK)
+		sitetest.Want(t, "registration", register(fmt.Sprint("eve", i), fmt.Sprintf("192.0.2.%d,203.0.113.1", i)), http.StatusOK)
 	}
-	want(t, "the same visitor's 31st", register("eve", "192.0.2.99,203.0.113.1"), http.StatusTooManyRequests)
-	want(t, "another visitor's first", register("ada", "203.0.113.2"), http.StatusOK)
+	sitetest.Want(t, "the same visitor's 31st", register("eve", "192.0.2.99,203.0.113.1"), http.StatusTooManyRequests)
+	sitetest.Want(t, "another visitor's first", register("ada", "203.0.113.2"), http.StatusOK)
 }

@@ -1,4 +1,4 @@
-package main
+package site
 
 import (
 	"context"
@@ -16,6 +16,8 @@ import (
 	"testing"
 
 	gomail "github.com/wneessen/go-mail"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // smtpServer is a mail server on this machine. It refuses the recipient gone@example.com, the password wrong-password, and all
@@ -35,7 +37,7 @@ type delivery struct {
 
 func startSMTP(t *testing.T, secure *tls.Config) *smtpServer {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
+	sitetest.Must(t, err)
 	return serveSMTP(t, listener, secure)
 }
 
@@ -132,21 +134,21 @@ func (s *smtpServer) readLogin(text *textproto.Conn, argument string) (login, re
 func TestSMTPDeliversWithTheLoginOfItsAddress(t *testing.T) {
 	server := startSMTP(t, nil)
 	mailer, err := newSMTPMailer("smtp://me%40site.example:p%2Fss@"+server.address, "Site <hello@site.example>")
-	must(t, err)
-	must(t, mailer.send(t.Context(), message{to: "josé@example.com", subject: "Grüße", body: "Schön.\n"}))
-	want(t, "delivery", <-server.received, delivery{login: "\x00me@site.example\x00p/ss", recipient: "TO:<josé@example.com>", body: "Schön.\n"})
+	sitetest.Must(t, err)
+	sitetest.Must(t, mailer.send(t.Context(), message{to: "josé@example.com", subject: "Grüße", body: "Schön.\n"}))
+	sitetest.Want(t, "delivery", <-server.received, delivery{login: "\x00me@site.example\x00p/ss", recipient: "TO:<josé@example.com>", body: "Schön.\n"})
 
 	err = mailer.send(t.Context(), message{to: "gone@example.com", subject: "Hello", body: "Hello"})
 	wantError(t, err, "no such user")
-	want(t, "the error, which is logged, has the address", strings.Contains(err.Error(), "gone@"), false)
+	sitetest.Want(t, "the error, which is logged, has the address", strings.Contains(err.Error(), "gone@"), false)
 }
 
 // remoteMailer returns a mailer for smtp://example.com, whose connections all go to the server of the test.
 func remoteMailer(t *testing.T, server *smtpServer, roots *x509.CertPool) *smtpMailer {
 	mailer, err := newSMTPMailer("smtp://me:secret@example.com", "hello@site.example")
-	must(t, err)
+	sitetest.Must(t, err)
 	mailer.options = append(mailer.options, gomail.WithDialContextFunc(func(ctx context.Context, _, address string) (net.Conn, error) {
-		want(t, "address", address, "example.com:587")
+		sitetest.Want(t, "address", address, "example.com:587")
 		return new(net.Dialer).DialContext(ctx, "tcp", server.address)
 	}))
 	if roots != nil {
@@ -166,9 +168,9 @@ func TestSMTPToAnotherMachineRequiresTLS(t *testing.T) {
 	insecure := startSMTP(t, nil)
 	wantError(t, remoteMailer(t, insecure, roots).send(t.Context(), hello), "STARTTLS")
 	wantError(t, remoteMailer(t, secure, nil).send(t.Context(), hello), "certificate")
-	want(t, "logins without verified TLS", insecure.logins.Load()+secure.logins.Load(), 0)
-	must(t, remoteMailer(t, secure, roots).send(t.Context(), hello))
-	want(t, "delivery", <-secure.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
+	sitetest.Want(t, "logins without verified TLS", insecure.logins.Load()+secure.logins.Load(), 0)
+	sitetest.Must(t, remoteMailer(t, secure, roots).send(t.Context(), hello))
+	sitetest.Want(t, "delivery", <-secure.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
 }
 
 func TestSMTPLogsInWithPlainOrLogin(t *testing.T) {
@@ -179,7 +181,7 @@ func TestSMTPLogsInWithPlainOrLogin(t *testing.T) {
 	remote := startSMTP(t, &tls.Config{Certificates: certified.TLS.Certificates})
 	local := startSMTP(t, nil)
 	localMailer, err := newSMTPMailer("smtp://me:secret@"+local.address, "hello@site.example")
-	must(t, err)
+	sitetest.Must(t, err)
 	hello := message{to: "ada@example.com", subject: "Hello", body: "Hello\n"}
 
 	for server, mailer := range map[*smtpServer]*smtpMailer{remote: remoteMailer(t, remote, roots), local: localMailer} {
@@ -194,8 +196,8 @@ func TestSMTPLogsInWithPlainOrLogin(t *testing.T) {
 				continue
 			}
 			delivered := <-server.received
-			want(t, offer+": login", delivered.login, "\x00me\x00secret")
-			want(t, offer+": encrypted", delivered.encrypted, server == remote)
+			sitetest.Want(t, offer+": login", delivered.login, "\x00me\x00secret")
+			sitetest.Want(t, offer+": encrypted", delivered.encrypted, server == remote)
 		}
 	}
 }
@@ -206,20 +208,20 @@ func TestSMTPSBeginsWithTLS(t *testing.T) {
 	roots := x509.NewCertPool()
 	roots.AddCert(certified.Certificate())
 	listener, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{Certificates: certified.TLS.Certificates})
-	must(t, err)
+	sitetest.Must(t, err)
 	server := serveSMTP(t, listener, nil)
 	hello := message{to: "ada@example.com", subject: "Hello", body: "Hello\n"}
 
 	mailer, err := newSMTPMailer("smtps://me:secret@"+server.address, "hello@site.example")
-	must(t, err)
+	sitetest.Must(t, err)
 	wantError(t, mailer.send(t.Context(), hello), "certificate")
 	mailer.options = append(mailer.options, gomail.WithTLSConfig(&tls.Config{ServerName: "127.0.0.1", RootCAs: roots}))
-	must(t, mailer.send(t.Context(), hello))
-	want(t, "delivery", <-server.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
+	sitetest.Must(t, mailer.send(t.Context(), hello))
+	sitetest.Want(t, "delivery", <-server.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
 
 	mailer, err = newSMTPMailer("smtps://mail.example", "hello@site.example")
-	must(t, err)
+	sitetest.Must(t, err)
 	client, err := gomail.NewClient(mailer.host, mailer.options...)
-	must(t, err)
-	want(t, "default port", client.ServerAddr(), "mail.example:465")
+	sitetest.Must(t, err)
+	sitetest.Want(t, "default port", client.ServerAddr(), "mail.example:465")
 }

@@ -1,4 +1,4 @@
-package main
+package site
 
 // This file tests what joins the starter to package table.
 
@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/table"
 
+	"example.com/myapp/internal/sitetest"
 	"example.com/myapp/internal/value"
 )
 
@@ -18,7 +19,7 @@ func TestTablesCleanTextsAsPackageValueDoes(t *testing.T) {
 		Line  string `json:"line" db:"line" fieldtag:"title,line"`
 		Lines string `json:"lines" db:"lines" fieldtag:"text"`
 	}
-	rows := table.New[row](sharedByAll, table.Def{Name: "texts", Alias: "t"})
+	rows := table.New[row](SharedByAll, table.Def{Name: "texts", Alias: "t"})
 	characters := []rune("ae \t\r\n\v\f\x00\u0085\u00A0\u00AD\u0301\u200B\u200D\u200E\u2028\u2029\u2060\u2800\u3000\u3164\uFE0F\uFEFF❤\U000E0067")
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
@@ -28,7 +29,7 @@ func TestTablesCleanTextsAsPackageValueDoes(t *testing.T) {
 		}
 		text := string(drawn)
 		cleaned := row{Line: text, Lines: text}
-		must(t, rows.Clean(nil, &cleaned))
+		sitetest.Must(t, rows.Clean(nil, &cleaned))
 		if expected := (row{Line: value.Line(text), Lines: value.Lines(text)}); cleaned != expected {
 			t.Fatalf("%+q becomes %+q, want %+q", text, cleaned, expected)
 		}
@@ -43,9 +44,9 @@ func (g *grams) Cell() (string, table.CellKind) { return value.Plain(int64(*g)),
 func (*grams) Stored(string) string             { return "" }
 
 func TestFormatShowsAnyValueOfATable(t *testing.T) {
-	want(t, "value", value.Format(grams(12345)), "12,345 g")
-	want(t, "optional value", value.Format(new(grams(5))), "5 g")
-	want(t, "missing value", value.Format((*grams)(nil)), "")
+	sitetest.Want(t, "value", value.Format(grams(12345)), "12,345 g")
+	sitetest.Want(t, "optional value", value.Format(new(grams(5))), "5 g")
+	sitetest.Want(t, "missing value", value.Format((*grams)(nil)), "")
 }
 
 func TestOnlyAReferenceInAMigrationCountsAsAColumnForFiles(t *testing.T) {
@@ -59,6 +60,6 @@ func TestOnlyAReferenceInAMigrationCountsAsAColumnForFiles(t *testing.T) {
 		"/* scan text\nREFERENCES stored_files */":                                   false,
 		"scan text REFERENCES stored_files_of_mine":                                  false,
 	} {
-		want(t, script, hasFileColumns(withMigrations(t, script)), has)
+		sitetest.Want(t, script, hasFileColumns(withMigrations(t, script)), has)
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // uploadCSV returns the page that follows the upload of a file into a list.
@@ -50,11 +52,11 @@ func numberedCSV(head, row string, count int) string {
 	return file.String()
 }
 
-func (s site) waitForCount(table string, count int) {
+func (s wholeSite) waitForCount(table string, count int) {
 	s.t.Helper()
-	for start := time.Now(); s.count(table) != count; time.Sleep(10 * time.Millisecond) {
+	for start := time.Now(); s.Count(table) != count; time.Sleep(10 * time.Millisecond) {
 		if time.Since(start) > 10*time.Minute {
-			s.t.Fatalf("%s has %d rows, want %d", table, s.count(table), count)
+			s.t.Fatalf("%s has %d rows, want %d", table, s.Count(table), count)
 		}
 	}
 }
@@ -62,62 +64,62 @@ func (s site) waitForCount(table string, count int) {
 func TestImportFindsOnlyTheLabelsOfItsTeam(t *testing.T) {
 	t.Parallel()
 	s, ada, ben := openTeamSite(t)
-	s.user("cy")
-	s.join("cy", "beta", "owner")
-	s.exec(`INSERT INTO clients (id, team_id, created, name) VALUES ('a', 'acme', 1, 'Mill'), ('b', 'beta', 1, 'Farm'), ('c', 'acme', 1, 'Gone')`)
-	s.exec(`UPDATE users SET name = 'Sam' WHERE name <> 'cy'`)
+	s.User("cy")
+	s.Join("cy", "beta", "owner")
+	s.Exec(`INSERT INTO clients (id, team_id, created, name) VALUES ('a', 'acme', 1, 'Mill'), ('b', 'beta', 1, 'Farm'), ('c', 'acme', 1, 'Gone')`)
+	s.Exec(`UPDATE users SET name = 'Sam' WHERE name <> 'cy'`)
 	page := checkCSV(ada, "/teams/acme/deals", "Title,Client,Seller\nA,mill,Sam (ben@example.com)\nB,Farm,\nC,,Sam\nD,,cy\nE,Gone,")
-	want(t, "errors", listedErrors(page), "3 Client, 4 Seller, 5 Seller")
-	want(t, "another member", s.get(ben, page.URL()).StatusCode, http.StatusNotFound)
-	s.exec(`DELETE FROM clients WHERE id = 'c'`)
-	want(t, "errors after the import", listedErrors(confirmCSV(page)), "3 Client, 4 Seller, 5 Seller, 6 Client")
-	want(t, "deals", s.count(`deals WHERE client_id = 'a' AND seller_id IN (SELECT id FROM users WHERE email = 'ben@example.com')`), 1)
+	sitetest.Want(t, "errors", listedErrors(page), "3 Client, 4 Seller, 5 Seller")
+	sitetest.Want(t, "another member", s.Get(ben, page.URL()).StatusCode, http.StatusNotFound)
+	s.Exec(`DELETE FROM clients WHERE id = 'c'`)
+	sitetest.Want(t, "errors after the import", listedErrors(confirmCSV(page)), "3 Client, 4 Seller, 5 Seller, 6 Client")
+	sitetest.Want(t, "deals", s.Count(`deals WHERE client_id = 'a' AND seller_id IN (SELECT id FROM users WHERE email = 'ben@example.com')`), 1)
 }
 
 func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	ada := s.user("ada")
-	s.exec(`INSERT INTO folders (id, owner, created, name) SELECT 'top', id, 1, 'Top' FROM users`)
-	want(t, "unknown row", s.get(ada, "/folders/none/folders/import").StatusCode, http.StatusNotFound)
+	ada := s.User("ada")
+	s.Exec(`INSERT INTO folders (id, owner, created, name) SELECT 'top', id, 1, 'Top' FROM users`)
+	sitetest.Want(t, "unknown row", s.Get(ada, "/folders/none/folders/import").StatusCode, http.StatusNotFound)
 	confirmCSV(uploadCSV(ada, "/folders/top/folders", "Name,Parent\nA,\nB,A"))
-	want(t, "under the row", s.count("folders WHERE name = 'A' AND parent_id = 'top'"), 1)
-	want(t, "under a row of the file", s.count("folders WHERE name = 'B' AND parent_id IN (SELECT id FROM folders WHERE name = 'A')"), 1)
+	sitetest.Want(t, "under the row", s.Count("folders WHERE name = 'A' AND parent_id = 'top'"), 1)
+	sitetest.Want(t, "under a row of the file", s.Count("folders WHERE name = 'B' AND parent_id IN (SELECT id FROM folders WHERE name = 'A')"), 1)
 
 	form := ada.Load("/folders/top/folders?edit-row=1").Form("dialog form")
 	form.Choose("parent_id", "b", "B").Press("Save")
-	want(t, "a cycle", form.Errors()["parent_id"], "A record cannot be below itself. Choose one that is neither this record nor below it.")
+	sitetest.Want(t, "a cycle", form.Errors()["parent_id"], "A record cannot be below itself. Choose one that is neither this record nor below it.")
 }
 
-// The application has a field of its own in User, and ownerOf returns that field.
+// The application has a field of its own in User, and site.OwnerOf returns that field.
 func TestImportHasTheSameUserAsAPage(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	page := uploadCSV(s.user("ada"), "/categories", "Name\nTea")
+	page := uploadCSV(s.User("ada"), "/categories", "Name\nTea")
 	page.Wait("#import[data-state=checked], #import[data-state=stopped]")
-	if s.count("csv_imports WHERE state = 'stopped'") > 0 {
+	if s.Count("csv_imports WHERE state = 'stopped'") > 0 {
 		t.Fatal(page.Text("#import"))
 	}
 	confirmCSV(page)
-	want(t, "her rows", s.count("categories WHERE owner IN (SELECT id FROM users)"), 1)
+	sitetest.Want(t, "her rows", s.Count("categories WHERE owner IN (SELECT id FROM users)"), 1)
 }
 
 func TestImportEndsWithTheMembershipOfItsUser(t *testing.T) {
 	t.Parallel()
 	s, _, ben := openTeamSite(t)
 	page := checkCSV(ben, "/teams/acme/clients", "Name\nMill")
-	s.exec(`DELETE FROM memberships WHERE role = 'member'`)
+	s.Exec(`DELETE FROM memberships WHERE role = 'member'`)
 	page.Wait("main [data-ls-status=denied]")
-	want(t, "his confirmation", s.post(ben, page.URL(), `{"choice": "import"}`), http.StatusNotFound)
+	sitetest.Want(t, "his confirmation", s.Post(ben, page.URL(), `{"choice": "import"}`), http.StatusNotFound)
 
 	// A confirmed import goes on without requests, so only the rule of its job can stop it.
-	s.join("ben", "acme", "member")
+	s.Join("ben", "acme", "member")
 	page = checkCSV(ben, "/teams/acme/clients", "Name\nFarm")
-	s.exec(leaveAtConfirmation(isPostgres(s.config.databaseURL)))
+	s.Exec(leaveAtConfirmation(s.isOnPostgres()))
 	page.Close()
 	ben.Load(page.URL()).Submit("#import form", url.Values{"choice": {"import"}})
 	s.waitForCount("csv_imports WHERE state = 'stopped'", 1)
-	want(t, "clients", s.count("clients"), 0)
+	sitetest.Want(t, "clients", s.Count("clients"), 0)
 }
 
 // leaveAtConfirmation returns a trigger that removes the members of all teams in the transaction that confirms an import.

@@ -9,25 +9,27 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 func TestValuesOfTheStarterAreImportedInEachNotation(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	for notation, rows := range map[string]string{
 		"plain":    "1234.5;2027-03-04T09:05\n-3;2027-03-24 21:00",
 		"American": "$1,234.50;3/4/2027 9:05 AM\n($3.00);3/24/2027 9:00 PM",
 		"European": "1.234,50;04/03/2027 09:05\n3,00-;24.03.27 21:00",
 	} {
-		s.exec(`DELETE FROM samples`)
+		s.Exec(`DELETE FROM samples`)
 		page := uploadCSV(ada, "/samples", "D;F\n"+rows+"\n1;31.01.30 9:05")
 		page.Wait("#import[data-state=checked], #import[data-state=asking]")
 		if len(page.Find("#import-check")) > 0 { // the last row has another notation
 			page.Form("#import form").Fill("dates", map[string]string{"American": "month", "European": "day"}[notation]).Press("#import-check")
 		}
-		want(t, notation+": the year 30", strings.Contains(confirmCSV(page).Text("td.message"), "Write all four digits"), true)
-		want(t, notation, s.count(`samples WHERE d = 123450 AND f = '2027-03-04 09:05:00' OR d = -300 AND f = '2027-03-24 21:00:00'`), 2)
+		sitetest.Want(t, notation+": the year 30", strings.Contains(confirmCSV(page).Text("td.message"), "Write all four digits"), true)
+		sitetest.Want(t, notation, s.Count(`samples WHERE d = 123450 AND f = '2027-03-04 09:05:00' OR d = -300 AND f = '2027-03-24 21:00:00'`), 2)
 	}
 }
 
@@ -38,19 +40,19 @@ func sortedLines(text string) string {
 func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	for _, file := range [][2]string{
 		{"/fees", "Amount\n1234.5\n3"}, {"/passes", "Fee\n\"$1,234.50\""},
 		{"/time-windows", "Submit,Done,Hours,User\n4 Mar 2027 9:05,x,1.5,ada"}, {"/visits", "Pass,Time window\n1234.50,2027-03-04 09:05"},
 		{"/categories", "Name\n'007"}, {"/products", "Name,Price,Stock,Status,Notes,Category\nTea,1,1,draft,\"  a\r\n\r\n=b\",007"},
 	} {
 		confirmCSV(uploadCSV(ada, file[0], file[1]))
-		export := s.download(ada, file[0]+".csv")
-		s.exec(`DELETE FROM ` + strings.ReplaceAll(file[0][1:], "-", "_"))
+		export := s.Download(ada, file[0]+".csv")
+		s.Exec(`DELETE FROM ` + strings.ReplaceAll(file[0][1:], "-", "_"))
 		confirmCSV(uploadCSV(ada, file[0], export))
-		want(t, file[0], sortedLines(s.download(ada, file[0]+".csv")), sortedLines(export))
+		sitetest.Want(t, file[0], sortedLines(s.Download(ada, file[0]+".csv")), sortedLines(export))
 	}
-	want(t, "notes", s.count("products WHERE notes = '  a\n\n=b'"), 1)
+	sitetest.Want(t, "notes", s.Count("products WHERE notes = '  a\n\n=b'"), 1)
 }
 
 // Another user saves a row ten times a second. With LOCKSTEP_TEST_FULL=1, the log has the figures of docs/reference/import.md.
@@ -62,27 +64,27 @@ func TestOtherUsersSaveDuringAnImport(t *testing.T) {
 	for _, count := range counts {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			s := openSite(t)
-			ada, ben := s.user("ada"), s.user("ben")
+			ada, ben := s.User("ada"), s.User("ben")
 			page := uploadCSV(ada, "/contacts", numberedCSV("Email,Site,Level", "cNN@example.com,example.com/NN,low", count))
 			address := page.URL()
 			page.Close()
 			start, heap := time.Now(), []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 			var longestSave time.Duration
 			var peak uint64
-			for s.count("csv_imports WHERE state = 'done'") == 0 {
-				if s.count("csv_imports WHERE state = 'checked'") == 1 {
+			for s.Count("csv_imports WHERE state = 'done'") == 0 {
+				if s.Count("csv_imports WHERE state = 'checked'") == 1 {
 					t.Log("checked after", time.Since(start))
 					ada.Load(address).Form("#import form").Press("#import-confirm")
 				}
 				before := time.Now()
-				want(t, "save", s.post(ben, "/categories", `{"name": "Tea"}`), http.StatusOK)
+				sitetest.Want(t, "save", s.Post(ben, "/categories", `{"name": "Tea"}`), http.StatusOK)
 				longestSave = max(longestSave, time.Since(before))
 				metrics.Read(heap)
 				peak = max(peak, heap[0].Value.Uint64())
 				time.Sleep(100 * time.Millisecond)
 			}
-			want(t, "rows", s.count("contacts"), count)
-			t.Logf("%d rows: %v, live heap %d MB, longest save %v", s.count("contacts"), time.Since(start), peak>>20, longestSave)
+			sitetest.Want(t, "rows", s.Count("contacts"), count)
+			t.Logf("%d rows: %v, live heap %d MB, longest save %v", s.Count("contacts"), time.Since(start), peak>>20, longestSave)
 		})
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 func (u *worldUser) openPages() (pages []*worldPage) {
@@ -21,7 +23,7 @@ func (u *worldUser) openPages() (pages []*worldPage) {
 
 func (w *world) open(u *worldUser, team *worldTeam) {
 	section := pickOne(w, "/clients", "/clients", "/deals", "/clients?new=1", "/clients?new=1", "/deals?edit="+w.someID(team, "deals"))
-	w.visit(u, w.random.IntN(len(u.tabs)), team, team.id.path(section))
+	w.visit(u, w.random.IntN(len(u.tabs)), team, team.id.Path(section))
 }
 
 func (w *world) visit(u *worldUser, tab int, team *worldTeam, path string) {
@@ -30,7 +32,7 @@ func (w *world) visit(u *worldUser, tab int, team *worldTeam, path string) {
 		history[len(history)-1].Close()
 	}
 	page := u.browser.Get(path, pickOne(w, webtest.Differences(), webtest.Differences(), webtest.LongPolling()))
-	u.tabs[tab] = append(u.tabs[tab], &worldPage{Page: page, team: team, section: page.URL()[len(team.id.path("")):]})
+	u.tabs[tab] = append(u.tabs[tab], &worldPage{Page: page, team: team, section: page.URL()[len(team.id.Path("")):]})
 	w.wantOnlyWordsOf(team, path, page.Find("main")[0].HTML())
 }
 
@@ -38,7 +40,7 @@ func (w *world) visit(u *worldUser, tab int, team *worldTeam, path string) {
 func (w *world) switchTo(u *worldUser, team *worldTeam) {
 	tab := w.random.IntN(len(u.tabs))
 	if history := u.tabs[tab]; len(history) > 0 && history[len(history)-1].team.has(u) {
-		links := u.browser.Load(history[len(history)-1].URL()).Find(`#team-menu a[href^="` + team.id.path("") + `"]`)
+		links := u.browser.Load(history[len(history)-1].URL()).Find(`#team-menu a[href^="` + team.id.Path("") + `"]`)
 		w.visit(u, tab, team, links[0].Attr("href"))
 	}
 }
@@ -63,7 +65,7 @@ func (w *world) goBack(u *worldUser, _ *worldTeam) {
 
 func (w *world) waitForEnd(page *worldPage) {
 	page.wasEnded = true
-	page.Wait(endedPage)
+	page.Wait(sitetest.EndedPage)
 	if !w.hasFault {
 		page.WaitNone("main [data-ls-scope]:not([data-ls-status=denied])")
 	}
@@ -83,7 +85,7 @@ func (w *world) submitDialog(u *worldUser, _ *worldTeam) {
 	if page.team.has(u) {
 		w.noteStored(word)
 	} else {
-		want(w.t, "status of a removed member's submit", answer.Status, http.StatusNotFound)
+		sitetest.Want(w.t, "status of a removed member's submit", answer.Status, http.StatusNotFound)
 	}
 }
 
@@ -93,7 +95,7 @@ func (w *world) store(u *worldUser, team *worldTeam, table string) *worldWord {
 	if table == "deals" {
 		json = fmt.Sprintf(`{"title": %q, "client_id": %q, "seller_id": %q}`, word.text, w.someID(team, "clients"), u.id)
 	}
-	w.send(u, team.id.path("/"+table), json, http.StatusOK)
+	w.send(u, team.id.Path("/"+table), json, http.StatusOK)
 	w.noteStored(word)
 	return word
 }
@@ -113,16 +115,16 @@ func (w *world) add(u *worldUser, team *worldTeam) {
 
 func (w *world) invite(u *worldUser, team *worldTeam) {
 	owner, invitation := team.members[0], `{"email": "`+u.name+`@example.com"}`
-	w.exec(`DELETE FROM attempts`) // real users do not invite one person so often
-	w.send(owner, team.id.path("/memberships"), invitation, http.StatusOK)
-	w.send(u, team.id.path("/clients"), "", http.StatusNotFound)
+	w.Exec(`DELETE FROM attempts`) // real users do not invite one person so often
+	w.send(owner, team.id.Path("/memberships"), invitation, http.StatusOK)
+	w.send(u, team.id.Path("/clients"), "", http.StatusNotFound)
 	if w.random.IntN(4) == 0 {
-		w.send(owner, team.id.path("/memberships/withdraw"), invitation, http.StatusOK)
-		w.send(u, team.id.path("/invitation/accept"), `{}`, http.StatusNotFound)
+		w.send(owner, team.id.Path("/memberships/withdraw"), invitation, http.StatusOK)
+		w.send(u, team.id.Path("/invitation/accept"), `{}`, http.StatusNotFound)
 		return
 	}
 	w.searchReceived()
-	w.send(u, team.id.path("/invitation/accept"), `{}`, http.StatusOK)
+	w.send(u, team.id.Path("/invitation/accept"), `{}`, http.StatusOK)
 	team.members = append(team.members, u)
 	for _, word := range w.words {
 		if word.team == team {
@@ -141,13 +143,13 @@ func (w *world) remove(u *worldUser, team *worldTeam) {
 	team.members = slices.DeleteFunc(team.members, func(member *worldUser) bool { return member == u })
 	switch w.random.IntN(4) {
 	case 0:
-		w.send(owner, team.id.path("/memberships/remove"), `{"user_id": "`+u.id+`"}`, http.StatusOK)
+		w.send(owner, team.id.Path("/memberships/remove"), `{"user_id": "`+u.id+`"}`, http.StatusOK)
 	case 1:
-		w.send(u, team.id.path("/memberships/leave"), `{}`, http.StatusOK)
+		w.send(u, team.id.Path("/memberships/leave"), `{}`, http.StatusOK)
 	default:
 		word := w.newWord(team, "clients")
 		w.t.Log("another program removes", u.name, "from", team.id, "and stores", word.text)
-		w.exec(fmt.Sprintf(`
+		w.Exec(fmt.Sprintf(`
 			DELETE FROM memberships WHERE team_id = '%s' AND user_id = '%s';
 			INSERT INTO clients (id, team_id, created, name) SELECT 'c%d', '%[1]s', max(created) + 1, '%[4]s' FROM clients`,
 			team.id, u.id, w.made, word.text))
@@ -168,7 +170,7 @@ func (w *world) intrude(u *worldUser, team *worldTeam) {
 		{"/clients"}, {"/clients.csv"}, {"/clients?edit=" + client}, {"/deals?new=1"},
 		{"/clients", `{"name": "intruder"}`}, {"/clients/delete", `{"ids": ["` + client + `"]}`}, {"/invitation/accept", `{}`},
 	} {
-		w.wantOnlyWordsOf(nil, request[0], w.send(u, team.id.path(request[0]), request[1], http.StatusNotFound))
+		w.wantOnlyWordsOf(nil, request[0], w.send(u, team.id.Path(request[0]), request[1], http.StatusNotFound))
 	}
 }
 
@@ -177,15 +179,15 @@ func (w *world) forge(u *worldUser, team *worldTeam) {
 	other := pickOne(w, slices.DeleteFunc(slices.Clone(w.teams), func(t *worldTeam) bool { return t == team })...)
 	client, deal := w.someID(other, "clients"), w.someID(other, "deals")
 	try := func(path, json string, status int) {
-		w.wantOnlyWordsOf(team, path, w.send(u, team.id.path(path), json, status))
+		w.wantOnlyWordsOf(team, path, w.send(u, team.id.Path(path), json, status))
 	}
 	try("/clients?q=zq&edit="+client, "", http.StatusOK)
 	try("/deals.csv?team_id="+string(other.id), "", http.StatusOK)
 	try("/deals/"+deal, `{"from": {}, "to": {}}`, http.StatusNotFound)
 	try("/deals/delete", `{"ids": ["`+deal+`"]}`, http.StatusOK)
 
-	page := u.browser.Load(team.id.path("/deals?new=1"))
+	page := u.browser.Load(team.id.Path("/deals?new=1"))
 	answer := page.Submit("dialog form", map[string][]string{"title": {"forged"}, "client_id": {client}})
-	want(w.t, "status of a forged reference", answer.Status, http.StatusUnprocessableEntity)
+	sitetest.Want(w.t, "status of a forged reference", answer.Status, http.StatusUnprocessableEntity)
 	w.wantOnlyWordsOf(team, "the refusal of a forged reference", answer.Text)
 }

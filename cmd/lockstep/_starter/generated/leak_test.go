@@ -15,6 +15,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/myapp/internal/site"
+	"example.com/myapp/internal/sitetest"
 )
 
 // Random users work in several teams and tabs, on two processes. Each row has a word of its own. A ledger knows who was a member of the
@@ -27,9 +30,9 @@ func TestNoWordReachesAnOutsider(t *testing.T) {
 		t.Error(leak)
 	}
 	for _, word := range w.words {
-		want(t, "rows in the team of "+word.text, w.count(word.row()), 1)
+		sitetest.Want(t, "rows in the team of "+word.text, w.Count(word.row()), 1)
 	}
-	want(t, "all rows", w.count(`clients`)+w.count(`deals`), len(w.words))
+	sitetest.Want(t, "all rows", w.Count(`clients`)+w.Count(`deals`), len(w.words))
 }
 
 func TestLedgerFindsAQueryThatDoesNotFollowItsRule(t *testing.T) {
@@ -43,7 +46,7 @@ func TestLedgerFindsAQueryThatDoesNotFollowItsRule(t *testing.T) {
 
 // world is the application with its users, and the ledger.
 type world struct {
-	site
+	wholeSite
 	front    *webtest.Site // passes each request to one of two processes
 	random   *rand.Rand
 	hasFault bool
@@ -63,7 +66,7 @@ type worldUser struct {
 }
 
 type worldTeam struct {
-	id      TeamID
+	id      site.TeamID
 	members []*worldUser // the first one is the owner, and stays
 }
 
@@ -89,20 +92,19 @@ func (team *worldTeam) has(u *worldUser) bool { return slices.Contains(team.memb
 
 func openWorld(t *testing.T, hasFault bool) *world {
 	seed, err := strconv.ParseUint(cmp.Or(os.Getenv("LOCKSTEP_TEST_SEED"), "1"), 10, 64)
-	must(t, err)
-	w := &world{site: openSite(t), random: rand.New(rand.NewPCG(seed, 0)), hasFault: hasFault}
+	sitetest.Must(t, err)
+	w := &world{wholeSite: openSite(t), random: rand.New(rand.NewPCG(seed, 0)), hasFault: hasFault}
 	for _, name := range []string{"ada", "ben", "cem", "dan"} {
-		w.user(name)
+		w.User(name)
 		w.users = append(w.users, &worldUser{name: name, id: w.idOf(`users WHERE name = '` + name + `'`)})
 	}
-	w.front = serveTwoProcesses(w.site, hasFault)
+	w.front = serveTwoProcesses(w.wholeSite, hasFault)
 	for _, u := range w.users {
-		u.browser = w.front.Visitor()
-		u.browser.Load("/sign-in").Form("main form").Fill("email", u.name+"@example.com").Fill("password", password).Submit()
+		u.browser = signIn(w.front.Visitor(), u.name)
 	}
 	for _, u := range w.users[:3] {
 		w.send(u, "/teams", `{"name": "`+u.name+`"}`, http.StatusOK)
-		team := &worldTeam{id: TeamID(w.idOf(`teams WHERE name = '` + u.name + `'`)), members: []*worldUser{u}}
+		team := &worldTeam{id: site.TeamID(w.idOf(`teams WHERE name = '` + u.name + `'`)), members: []*worldUser{u}}
 		w.teams = append(w.teams, team)
 		w.store(u, team, "clients")
 		w.store(u, team, "deals")
@@ -176,7 +178,7 @@ func (w *world) idOf(rows string) string {
 	type row struct {
 		ID string `db:"id"`
 	}
-	found, err := table.ReadAll[row](w.t.Context(), w.db, `SELECT id FROM `+rows)
+	found, err := table.ReadAll[row](w.t.Context(), w.App.DB(), `SELECT id FROM `+rows)
 	if err != nil || len(found) != 1 {
 		w.t.Fatalf("%s: %d rows, error %v", rows, len(found), err)
 	}
@@ -191,16 +193,16 @@ func (w *world) someID(team *worldTeam, table string) string {
 func (w *world) send(u *worldUser, path, json string, status int) string {
 	w.t.Log(u.name, "requests", path, json)
 	request, err := http.NewRequestWithContext(w.t.Context(), http.MethodGet, w.front.URL(path), strings.NewReader(json))
-	must(w.t, err)
+	sitetest.Must(w.t, err)
 	if json != "" {
 		request.Method = http.MethodPost
 		request.Header.Set("Content-Type", "application/json")
 	}
 	response, err := u.browser.Client().Do(request)
-	must(w.t, err)
+	sitetest.Must(w.t, err)
 	body, err := io.ReadAll(response.Body)
-	must(w.t, err)
-	must(w.t, response.Body.Close())
-	want(w.t, "status of "+path, response.StatusCode, status)
+	sitetest.Must(w.t, err)
+	sitetest.Must(w.t, response.Body.Close())
+	sitetest.Want(w.t, "status of "+path, response.StatusCode, status)
 	return string(body)
 }

@@ -16,13 +16,15 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/webtest"
+
+	"example.com/myapp/features/clients"
+	"example.com/myapp/internal/sitetest"
 )
 
 // TestMain lets the binary of the tests be a server too.
 func TestMain(m *testing.M) {
-	if os.Getenv("TEST_SERVER_URL") != "" {
+	if os.Getenv("TEST_SERVER_DATABASE") != "" {
 		log.Fatal(serveForTest(context.Background()))
 	}
 	m.Run()
@@ -30,8 +32,8 @@ func TestMain(m *testing.M) {
 
 // serveTwoProcesses starts two servers on the database of a site, behind a proxy that takes them in turn. With hasFault, their
 // list of clients does not name the table of its rule.
-func serveTwoProcesses(s site, hasFault bool) *webtest.Site {
-	go dropMails(s.t.Context(), s.mailbox)
+func serveTwoProcesses(s wholeSite, hasFault bool) *webtest.Site {
+	go dropMails(s.t.Context(), s.Mailbox)
 	var servers [2]*url.URL
 	var requests atomic.Int64
 	front := httptest.NewUnstartedServer(&httputil.ReverseProxy{
@@ -42,10 +44,9 @@ func serveTwoProcesses(s site, hasFault bool) *webtest.Site {
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) },
 	})
 	s.t.Cleanup(front.Close)
-	uploads := s.t.TempDir()
 	for i := range servers {
-		servers[i] = startServer(s.t, "TEST_SERVER_URL=http://"+front.Listener.Addr().String(), "DATABASE_URL="+s.config.databaseURL,
-			"FILE_STORE="+uploads, "SECRET_KEYS="+string(s.config.keys[0]), "TEST_SERVER_FAULT="+strconv.FormatBool(hasFault))
+		servers[i] = startServer(s.t, "TEST_SERVER_DATABASE="+s.app.databaseURL, "FILE_STORE="+s.app.fileFolder,
+			"TEST_SERVER_FAULT="+strconv.FormatBool(hasFault))
 	}
 	front.Start()
 	return webtest.At(s.t, front.URL)
@@ -53,19 +54,19 @@ func serveTwoProcesses(s site, hasFault bool) *webtest.Site {
 
 func startServer(t *testing.T, env ...string) *url.URL {
 	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
-	must(t, err)
+	sitetest.Must(t, err)
 	socket, err := listener.File()
-	must(t, err)
+	sitetest.Must(t, err)
 	server := exec.Command(os.Args[0])
 	server.Env, server.ExtraFiles, server.Stderr = append(os.Environ(), env...), []*os.File{socket}, t.Output()
 	input, err := server.StdinPipe()
-	must(t, err)
-	must(t, server.Start())
-	must(t, socket.Close())
-	must(t, listener.Close())
+	sitetest.Must(t, err)
+	sitetest.Must(t, server.Start())
+	sitetest.Must(t, socket.Close())
+	sitetest.Must(t, listener.Close())
 	t.Cleanup(func() {
-		must(t, input.Close())
-		must(t, server.Wait())
+		sitetest.Must(t, input.Close())
+		sitetest.Must(t, server.Wait())
 	})
 	return &url.URL{Scheme: "http", Host: listener.Addr().String()}
 }
@@ -78,18 +79,11 @@ func serveForTest(ctx context.Context) error {
 	}()
 	slog.SetLogLoggerLevel(slog.LevelError)
 	if os.Getenv("TEST_SERVER_FAULT") == "true" {
-		Clients.Definition().LiveQuery.RuleTables = nil
+		clients.List.Definition().LiveQuery.RuleTables = nil
 	}
-	mails := make(mailbox)
-	go dropMails(ctx, mails)
-	a, err := openApp(ctx, config{
-		baseURL: os.Getenv("TEST_SERVER_URL"), databaseURL: os.Getenv("DATABASE_URL"), keys: [][]byte{[]byte(os.Getenv("SECRET_KEYS"))},
-		mailer: mails, clientAddress: addressInHeader("Test-Address"), fileStore: files.Dir(os.Getenv("FILE_STORE")),
-	})
-	if err != nil {
-		return err
-	}
-	handler, err := a.routes()
+	app := newApp(features)
+	app.fileFolder = os.Getenv("FILE_STORE")
+	handler, err := app.openWithoutJobs(ctx, os.Getenv("TEST_SERVER_DATABASE"))
 	if err != nil {
 		return err
 	}
@@ -97,10 +91,10 @@ func serveForTest(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return a.live.ServeListener(ctx, listener, handler)
+	return app.Live().ServeListener(ctx, listener, handler) // runs the runtime too
 }
 
-func dropMails(ctx context.Context, mails mailbox) {
+func dropMails(ctx context.Context, mails chan sitetest.Mail) {
 	for {
 		select {
 		case <-mails:

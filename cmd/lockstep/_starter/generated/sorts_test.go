@@ -3,35 +3,42 @@ package main
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/table"
+
+	"example.com/myapp/features/contacts"
+	"example.com/myapp/features/products"
+	"example.com/myapp/features/samples"
+	"example.com/myapp/features/timewindows"
+	"example.com/myapp/internal/sitetest"
 )
 
 // The generator writes the indexes, and package table the orders. This test keeps them equal.
 func TestEachOrderFollowsAnIndex(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	wantIndexes(s, productRows, "newest price stock status released", "name")
-	wantIndexes(s, sampleRows, "b c d e f g", "a")
-	wantIndexes(s, timeWindowRows, "submit done hours", "")
-	wantIndexes(s, contactRows, "level number", "email site sku")
+	wantIndexes(s, products.Rows, "newest price stock status released", "name")
+	wantIndexes(s, samples.Rows, "b c d e f g", "a")
+	wantIndexes(s, timewindows.Rows, "submit done hours", "")
+	wantIndexes(s, contacts.Rows, "level number", "email site sku")
 }
 
 // wantIndexes checks the orders by texts only on PostgreSQL, because an index of SQLite cannot have their collation.
-func wantIndexes[T any](s site, rows *table.Table[T, string], sorts, texts string) {
-	onPostgres := isPostgres(s.config.databaseURL)
+func wantIndexes[T any](s wholeSite, rows *table.Table[T, string], sorts, texts string) {
+	onPostgres := s.isOnPostgres()
 	if onPostgres {
 		sorts += " " + texts
 	}
 	for name := range strings.FieldsSeq(sorts) {
 		for _, sort := range []string{name, "-" + name} {
 			var plan string
-			must(s.t, s.db.transact(s.t.Context(), func(tx *sql.Tx) error {
-				_, err := rows.List(table.ListState[string]{Scope: "ada", Sort: sort}).First(s.t.Context(), explainer{tx, onPostgres, &plan})
-				return err
-			}))
+			tx, err := s.App.DB().BeginTx(s.t.Context(), nil)
+			sitetest.Must(s.t, err)
+			_, err = rows.List(table.ListState[string]{Scope: "ada", Sort: sort}).First(s.t.Context(), explainer{tx, onPostgres, &plan})
+			sitetest.Must(s.t, errors.Join(err, tx.Rollback()))
 			if plan == "" || strings.Contains(plan, "Sort") || strings.Contains(plan, "B-TREE") {
 				s.t.Errorf("the database sorts by %s itself:\n%s", sort, plan)
 			}

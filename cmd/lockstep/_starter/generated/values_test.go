@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"example.com/myapp/internal/sitetest"
 	"example.com/myapp/internal/value"
 )
 
@@ -28,23 +29,23 @@ func TestAnyStoredValueSurvivesJSON(t *testing.T) {
 		`{"M":"-92233720368547758.08","D":"soon","T":"Tue 9:00","E":"None","U":"a.b"}`: {math.MinInt64, "soon", "Tue 9:00", "None", "a.b"},
 	} {
 		written, err := json.Marshal(stored)
-		must(t, err)
-		want(t, "JSON", string(written), document)
+		sitetest.Must(t, err)
+		sitetest.Want(t, "JSON", string(written), document)
 		var read row
-		must(t, json.Unmarshal(written, &read))
-		want(t, document, read, stored)
+		sitetest.Must(t, json.Unmarshal(written, &read))
+		sitetest.Want(t, document, read, stored)
 	}
 }
 
 func TestProgramCanSendNoValueThatAFormRefuses(t *testing.T) {
 	t.Parallel()
 	s := openSite(t)
-	ada := s.user("ada")
+	ada := s.User("ada")
 	for _, document := range []string{`{"f":"soon"}`, `{"f":"0027-03-04T09:05"}`, `{"d":"1,200"}`, `{"d":"1000000000000000"}`} {
-		want(t, document, s.post(ada, "/samples", document), http.StatusUnprocessableEntity)
+		sitetest.Want(t, document, s.Post(ada, "/samples", document), http.StatusUnprocessableEntity)
 	}
-	want(t, "status", s.post(ada, "/samples", `{"d":"$1,234.50","f":"2026-3-4 09:05"}`), http.StatusOK)
-	want(t, "stored", s.count(`samples WHERE d = 123450 AND f = '2026-03-04 09:05:00'`), 1)
+	sitetest.Want(t, "status", s.Post(ada, "/samples", `{"d":"$1,234.50","f":"2026-3-4 09:05"}`), http.StatusOK)
+	sitetest.Want(t, "stored", s.Count(`samples WHERE d = 123450 AND f = '2026-03-04 09:05:00'`), 1)
 }
 
 func TestOnlyAnAddressBecomesALink(t *testing.T) {
@@ -53,7 +54,7 @@ func TestOnlyAnAddressBecomesALink(t *testing.T) {
 		value.Email("a?cc=b@example.com"): "mailto:a%3Fcc=b@example.com", value.Email("None"): "", value.Email(""): "",
 		value.URL("example.com/" + strings.Repeat("ä", 1000)): "", value.Email(strings.Repeat("a", 250) + "@example.com"): "",
 	} {
-		want(t, value.Title(stored), stored.Href(), link)
+		sitetest.Want(t, value.Title(stored), stored.Href(), link)
 	}
 }
 

@@ -1,4 +1,4 @@
-package main
+package sitetest
 
 import (
 	"crypto/rand"
@@ -8,25 +8,19 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/lockstep-go/lockstep/sqldb"
 )
 
 func openSQL(t *testing.T, address string) *sql.DB {
 	driver := "sqlite"
-	if isPostgres(address) {
+	if sqldb.IsPostgres(address) {
 		driver = "pgx"
 	}
 	db, err := sql.Open(driver, address)
-	must(t, err)
-	t.Cleanup(func() { must(t, db.Close()) })
+	Must(t, err)
+	t.Cleanup(func() { Must(t, db.Close()) })
 	return db
-}
-
-func TestEachTestGetsAMigratedDatabaseOfItsOwn(t *testing.T) {
-	t.Parallel()
-	for range 2 {
-		_, err := openSQL(t, migratedDatabase(t)).Exec(`INSERT INTO users (id, email, created) VALUES ('1', 'ada@example.com', 0)`)
-		must(t, err)
-	}
 }
 
 func TestAddressOfACopyKeepsItsServer(t *testing.T) {
@@ -39,8 +33,8 @@ func TestAddressOfACopyKeepsItsServer(t *testing.T) {
 		"postgres://ada:a%2Fb@localhost:5433/my%20app?a=b,c": "localhost",
 	} {
 		config, err := pgconn.ParseConfig(addressOfDatabase(t, address, "the_copy"))
-		must(t, err)
-		want(t, address, config.Host+" "+config.Database, host+" the_copy")
+		Must(t, err)
+		Want(t, address, config.Host+" "+config.Database, host+" the_copy")
 	}
 }
 
@@ -60,17 +54,17 @@ func TestOnlyAnOrdinaryDatabaseIsReplacedByCopiesOnlyOnPostgreSQL(t *testing.T) 
 		t.Run(c.name, func(t *testing.T) {
 			name := "lockstep_named_" + strings.ToLower(rand.Text())
 			_, err := server.Exec(`CREATE DATABASE ` + name + ` ` + c.options)
-			must(t, err)
+			Must(t, err)
 			t.Cleanup(func() {
 				_, err := server.Exec(`DROP DATABASE ` + name + ` WITH (FORCE)`)
-				must(t, err)
+				Must(t, err)
 			})
 			named := addressOfDatabase(t, address, name)
 			_, err = openSQL(t, named).Exec(strings.Replace(c.change, "NAME", name, 1))
-			must(t, err)
-			want(t, "is like a new one", checkIsLikeANewDatabase(openSQL(t, named)) == nil, c.isOrdinary)
-			want(t, "leads to itself", checkLeadsTo(named, name) == nil, true)
-			want(t, "another address leads there", checkLeadsTo(address, name) == nil, false)
+			Must(t, err)
+			Want(t, "is like a new one", checkIsLikeANewDatabase(openSQL(t, named)) == nil, c.isOrdinary)
+			Want(t, "leads to itself", checkLeadsTo(named, name) == nil, true)
+			Want(t, "another address leads there", checkLeadsTo(address, name) == nil, false)
 		})
 	}
 }

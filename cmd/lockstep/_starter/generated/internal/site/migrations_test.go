@@ -1,4 +1,4 @@
-package main
+package site
 
 import (
 	"database/sql"
@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"example.com/myapp/internal/sitetest"
 )
 
 // bareDatabase has what migrate creates, without the application's tables.
@@ -18,16 +20,16 @@ type bareDatabase struct {
 }
 
 func openBareDatabase(t *testing.T, scripts ...string) bareDatabase {
-	d := bareDatabase{t: t, address: emptyDatabase(t)}
+	d := bareDatabase{t: t, address: sitetest.EmptyDatabase(t)}
 	files := fstest.MapFS{}
 	for i, script := range append([]string{"CREATE TABLE texts (name text, note text);"}, scripts...) {
 		files[fmt.Sprintf("migrations/%d_test.sql", i+1)] = &fstest.MapFile{Data: []byte("-- +goose Up\n" + script)}
 	}
-	must(t, migrate(t.Context(), d.address, files))
+	sitetest.Must(t, migrate(t.Context(), d.address, files))
 	var err error
 	d.pool, err = sql.Open(d.either("sqlite", "pgx"), d.address)
-	must(t, err)
-	t.Cleanup(func() { must(t, d.pool.Close()) })
+	sitetest.Must(t, err)
+	t.Cleanup(func() { sitetest.Must(t, d.pool.Close()) })
 	return d
 }
 
@@ -41,7 +43,7 @@ func (d bareDatabase) either(onSQLite, onPostgres string) string {
 func (d bareDatabase) text(query string, args ...any) string {
 	d.t.Helper()
 	var text sql.NullString
-	must(d.t, d.pool.QueryRowContext(d.t.Context(), query, args...).Scan(&text))
+	sitetest.Must(d.t, d.pool.QueryRowContext(d.t.Context(), query, args...).Scan(&text))
 	return text.String
 }
 
@@ -51,7 +53,7 @@ func TestAlmostRightLineForPostgreSQLIsLogged(t *testing.T) {
 		var logged strings.Builder
 		log.SetOutput(&logged)
 		warnOfSkippedLines(fstest.MapFS{"1_a.sql": {Data: []byte("-- postgres: " + line)}}, "1_a.sql")
-		want(t, line, strings.Contains(logged.String(), "file=1_a.sql"), isLogged)
+		sitetest.Want(t, line, strings.Contains(logged.String(), "file=1_a.sql"), isLogged)
 	}
 }
 
@@ -64,6 +66,6 @@ func TestMigrationHasLinesForPostgreSQL(t *testing.T) {
 		"-- +goose NO TRANSACTION\n-- postgres: CREATE INDEX CONCURRENTLY by_d ON texts (name);",
 		"-- postgres: not written yet")
 	indexes := d.either(`sqlite_schema`, `(SELECT indexname AS name FROM pg_indexes WHERE schemaname = current_schema()) i`)
-	want(t, "indexes", d.text(`SELECT string_agg(name, ' ' ORDER BY name) FROM `+indexes+` WHERE name LIKE 'by%'`), d.either("by_c", "by_a by_b by_c by_d"))
-	want(t, "applied", d.text(`SELECT count(*) FROM goose_db_version WHERE version_id > 0`), "4")
+	sitetest.Want(t, "indexes", d.text(`SELECT string_agg(name, ' ' ORDER BY name) FROM `+indexes+` WHERE name LIKE 'by%'`), d.either("by_c", "by_a by_b by_c by_d"))
+	sitetest.Want(t, "applied", d.text(`SELECT count(*) FROM goose_db_version WHERE version_id > 0`), "4")
 }
