@@ -10,7 +10,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -172,7 +171,7 @@ func (s *shell) testsIn(files string) []string {
 // runTests runs the tests with some names in each folder. buildTests has linked them.
 func (s *shell) runTests(byFolder map[string][]string) {
 	for _, folder := range slices.Sorted(maps.Keys(byFolder)) {
-		s.t.Run(path.Base(folder), func(t *testing.T) {
+		s.t.Run(folder, func(t *testing.T) {
 			s.in(t, s.dir).runWithoutSkips(testsOf(folder) + " -test.v -test.run '^(" + strings.Join(byFolder[folder], "|") + ")$'")
 		})
 	}
