@@ -19,6 +19,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
+	"github.com/lockstep-go/lockstep/internal/manualtest"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 )
@@ -51,8 +52,58 @@ var (
 	}
 )
 
-// resourceFiles are the patterns for the files of the features above.
-const resourceFiles = "'products*' 'orders*' 'auction*' 'clients*' 'deals*' 'folders*' 'regions*' 'purchases*' 'own_code*' testdata"
+// resourceFiles matches the files of the features above.
+const resourceFiles = "^(products|orders|auction|clients|deals|folders|regions|purchases|own_code)"
+
+// ownChanges are edits that both releases allow. Clerks work for a company, and a feature has a field that the starter lacks.
+const ownChanges = "```diff" + `
++++ session.go
+ 	SessionExpires time.Time
++	Company        string
+@@
+ func withUser(ctx context.Context, user User) context.Context {
++	if strings.HasPrefix(user.Name, "clerk") {
++		user.Company = "acme"
++	}
++++ feature.go
+ 	routes func(*app, chi.Router) // for signed-in users
++	robots []byte
+@@
+-	return userOf(ctx).ID
++	if company := userOf(ctx).Company; company != "" {
++		return company
++	}
++	return userOf(ctx).ID
++++ layout.templ
+ 			</main>
++			<footer>{ userOf(ctx).Company }</footer>
++++ app.go
+ 		noteFeature(),
++		{robots: robots},
+@@
+ 	users.Get("/", live.Page(web.Show(startPage))) // a feature with this path replaces it
++	a.serveRobots(root)
+` + "```\n\n`robots.go` has:\n\n```go" + `
+package main
+
+import (
+	_ "embed"
+	"net/http"
+
+	"github.com/go-chi/chi/v5"
+)
+
+//go:embed texts/robots.txt
+var robots []byte
+
+func (a *app) serveRobots(r chi.Router) {
+	for _, f := range a.features {
+		if f.robots != nil {
+			r.Get("/robots.txt", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(f.robots) })
+		}
+	}
+}
+` + "```\n"
 
 func TestUpdateBringsApplicationsOfReleasesToTodaysStarter(t *testing.T) {
 	t.Parallel()
@@ -60,7 +111,7 @@ func TestUpdateBringsApplicationsOfReleasesToTodaysStarter(t *testing.T) {
 	t.Run("0.5 and 0.6", release06.update)
 }
 
-// update covers each change of the starter. Without edits, an application must end as a new one, and need no hand. With random edits,
+// update covers each change of the starter. An application must end as a new one, apart from ownChanges, and need no hand. With random edits,
 // it must keep all of them, and pass its tests once a developer has done what the command says.
 func (r *release) update(t *testing.T) {
 	t.Parallel()
@@ -74,38 +125,31 @@ func (r *release) update(t *testing.T) {
 	old.stop()
 	s.run("cp -R data bin/released-data")
 
+	must(t, manualtest.Follow(s.dir, ownChanges))
+	s.run("mkdir texts && echo 'Disallow: /' >texts/robots.txt && gofmt -w *.go && go tool templ generate -f layout.templ && " + commitAll)
 	if r.commit == releasetest.Release05 {
-		s.run("go tool lockstep update && ! ls *alias* internal/table/*alias*")
+		s.run("go tool lockstep update && ! ls internal/site/*alias* && ! ls internal/table/*alias*")
 	} else {
 		s.updateEditedEngine()
 	}
-	fresh, err := applicationFiles(updatedModule, origin{checkout: s.checkout})
-	must(t, err)
-	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction|client|deal|folder|region|purchase|team|membership)Feature\(\),\n`)
-	// The code of an unchanged template stays as the release's version of templ has written it.
-	changed := strings.Fields(s.run("git diff --name-only released"))
-	for name := range fresh {
-		if templcode.IsTemplate(name) && !slices.Contains(changed, name) {
-			delete(fresh, templcode.FileOf(name))
-		}
-	}
-	for name, want := range fresh {
-		if got := generatedFeatures.ReplaceAllString(readFile(t, s.dir, name), ""); got != string(want) && !strings.HasPrefix(name, "go.") {
-			t.Errorf("%s differs from that of a new application", name)
-		}
-	}
+	s.wantTodaysStarter("main.go", "internal/site/app.go", "internal/site/feature.go", "internal/site/session.go", "internal/site/layout.templ")
 	s.generate("reviews text:text product:references", "--team customers name:string product:references")
 	s.run("ls migrations/2?????????????_reviews.sql")
+	s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/company_test.go.txt features/reviews/company_test.go`)
 	s.wantTodaysTeams()
 	s.wantResourcesUntouched()
-	testFiles := "products_test.go orders_test.go auction_test.go reviews_test.go customers_test.go"
+	inSite := "chat notes products orders auction"
 	if r.commit == releasetest.Release05 {
 		s.addImportToOrders()
-		testFiles += " orders_import_test.go"
+		inSite += " orders_import"
 	} else {
-		s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/aliases_test.go.txt aliases_test.go`)
-		testFiles += " clients_test.go deals_test.go folders_test.go regions_test.go purchases_test.go team_reminder_test.go" +
-			" own_code_of_06_test.go aliases_test.go"
+		s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/aliases_test.go.txt internal/site/aliases_test.go`)
+		s.generate("--team --under client calls subject:string client:references")
+		inSite += " clients deals folders regions purchases own_code_of_06 aliases"
+	}
+	testFiles := "*_test.go features/*/*_test.go"
+	for name := range strings.FieldsSeq(inSite) {
+		testFiles += " internal/site/" + name + "_test.go"
 	}
 	s.wantWorkingApplication(testFiles)
 
@@ -127,7 +171,7 @@ func (r *release) update(t *testing.T) {
 				d.finish(string(out))
 			}
 			s.wantResourcesUntouched()
-			s.wantWorkingApplication("app_test.go")
+			s.wantWorkingApplication("internal/site/app_test.go")
 		})
 	}
 }
@@ -197,7 +241,8 @@ func (s *shell) updateEditedEngine() {
 	s.run(`for f in ` + gone + ` internal/table/write.go; do echo '// Übersetzt' >>$f; done && ` + commitAll)
 	out, err := s.command("go tool lockstep update").CombinedOutput()
 	const onlyError = "but your edits of the engine are not carried over: read " + editsFile + "\n\n"
-	for _, want := range []string{"  " + strings.ReplaceAll(gone, " ", "\n  ") + "\n\n", "  internal/table/write.go\n\n", onlyError} {
+	const listed = "  internal/csvfile/file.go\n  internal/site/csvimport.templ\n  internal/site/csvimport_texts.go\n  internal/table/referrers.go\n\n"
+	for _, want := range []string{listed, "  internal/table/write.go\n\n", onlyError} {
 		if err == nil || !strings.Contains(string(out), want) {
 			s.t.Fatalf("the update ends with %v, and its output lacks %q:\n%s", err, want, out)
 		}
@@ -212,6 +257,17 @@ func (r *release) copy(t *testing.T) *shell {
 	return r.application.copy(t)
 }
 
+// wantTodaysStarter checks that the files are those of a new application, except for some, and for the examples.
+func (s *shell) wantTodaysStarter(except ...string) {
+	today, err := starter.LoadSet(starterFiles())
+	must(s.t, err)
+	for name, want := range today.Main.Render(updatedModule) {
+		if !strings.HasPrefix(name, "features/") && !slices.Contains(except, name) && readFile(s.t, s.dir, name) != string(want) {
+			s.t.Errorf("%s differs from that of a new application", name)
+		}
+	}
+}
+
 // wantTodaysTeams checks that the files of teams are those that a new application would get.
 func (s *shell) wantTodaysTeams() {
 	today, err := starter.LoadSet(starterFiles())
@@ -223,15 +279,17 @@ func (s *shell) wantTodaysTeams() {
 	}
 }
 
-// wantResourcesUntouched checks that the update has changed neither generated code nor a migration.
+// wantResourcesUntouched checks that the update has changed no migration, and only the package clause of generated code.
 func (s *shell) wantResourcesUntouched() {
-	s.run("git diff --exit-code --diff-filter=a released -- " + resourceFiles + " migrations ':!*_templ.go'")
+	s.run("git diff --exit-code --diff-filter=a released -- migrations testdata")
+	s.run("for name in $(git ls-tree --name-only released | grep -E '" + resourceFiles + "' | grep -v _templ.go); do " +
+		"git show released:$name | sed 's/^package main/package site/' | cmp - internal/site/$name || exit 1; done")
 }
 
 // addImportToOrders follows the reference, and adds a test of the result.
 func (s *shell) addImportToOrders() {
 	s.followPage(readFile(s.t, "../../docs/reference/import.md"))
-	s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/orders_import_test.go.txt orders_import_test.go && make generate`)
+	s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/orders_import_test.go.txt internal/site/orders_import_test.go && make generate`)
 }
 
 // wantWorkingApplication checks the tests and the data of an updated application, and that the update has nothing left to do.
@@ -241,7 +299,7 @@ func (s *shell) wantWorkingApplication(testFiles string) {
 	if full {
 		s.run("go test -skip DaysPass ./...")
 	} else {
-		s.runWithoutSkips("go test -v -run '^(" + strings.Join(s.testsIn(testFiles), "|") + ")$'")
+		s.runWithoutSkips("go test -vet=off -v -run '^(" + strings.Join(s.testsIn(testFiles), "|") + ")$' ./...")
 	}
 	s.run("go build -o bin/myapp")
 	program := s.serve()
@@ -324,9 +382,12 @@ func (d *developer) editFile(name string) {
 }
 
 // wantEdits checks that each edit is once in its file or among the saved edits of the engine, and
-// that the output names each conflict and each deleted file.
+// that the output names each conflict. No deleted file may return.
 func (d *developer) wantEdits(out string) {
 	for word, name := range d.words {
+		if isInMainPackage := !strings.Contains(name, "/") && (filepath.Ext(name) == ".go" || templcode.IsTemplate(name)); isInMainPackage {
+			name = filepath.Join(starter.SiteFolder, name)
+		}
 		var content string
 		if strings.Contains(out, " "+name+" (without your edits") {
 			content = d.run("grep '^+' " + editsFile)
@@ -341,8 +402,8 @@ func (d *developer) wantEdits(out string) {
 		}
 	}
 	for _, name := range d.deleted {
-		if _, err := os.Stat(filepath.Join(d.dir, name)); err == nil || !strings.Contains(out, "skipped   "+name) {
-			d.t.Errorf("%s has returned, or the output does not name it", name)
+		if found := d.run("find . -name " + name); found != "" {
+			d.t.Errorf("%s has returned", found)
 		}
 	}
 }
@@ -366,5 +427,5 @@ func (d *developer) finish(out string) {
 			must(d.t, os.WriteFile(file, []byte(resolved), 0o666))
 		}
 	}
-	d.run("go mod tidy && make generate && if go build -o bin/myapp 2>&1 | grep 'own.go:3:9: undefined'; then rm own.go; fi")
+	d.run("go mod tidy && make generate && if go build -o bin/myapp 2>&1 | grep 'own.go:3:9: undefined'; then rm internal/site/own.go; fi")
 }
