@@ -66,7 +66,7 @@ const ownChanges = "```diff" + `
 +		user.Company = "acme"
 +	}
 +++ feature.go
- 	routes func(*app, chi.Router) // for signed-in users
+ 	menu   menuItem
 +	robots []byte
 @@
 -	return userOf(ctx).ID
@@ -138,7 +138,8 @@ func (r *release) update(t *testing.T) {
 	s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/company_test.go.txt features/reviews/company_test.go`)
 	s.wantTodaysTeams()
 	s.wantResourcesUntouched()
-	inSite := "chat notes products orders auction"
+	s.moveProductsIntoFolder()
+	inSite := "chat notes orders auction"
 	if r.commit == releasetest.Release05 {
 		s.addImportToOrders()
 		inSite += " orders_import"
@@ -284,6 +285,12 @@ func (s *shell) wantResourcesUntouched() {
 	s.run("git diff --exit-code --diff-filter=a released -- migrations testdata")
 	s.run("for name in $(git ls-tree --name-only released | grep -E '" + resourceFiles + "' | grep -v _templ.go); do " +
 		"git show released:$name | sed 's/^package main/package site/' | cmp - internal/site/$name || exit 1; done")
+}
+
+// moveProductsIntoFolder follows "Move a resource into a folder" in docs/reference/update.md.
+func (s *shell) moveProductsIntoFolder() {
+	s.run("cd internal/site && rm products* && grep -v productFeature app.go >rest && mv rest app.go")
+	s.generate(sharedProducts)
 }
 
 // addImportToOrders follows the reference, and adds a test of the result.

@@ -169,7 +169,7 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 		"lockstep_things name:string":           "reserved",
 		"../products name:string":               "cannot be a name",
 		"users name:string":                     "already creates the table users",
-		"categories name:string":                "already creates the table categories",
+		"categories name:string":                "features/categories has a feature already",
 		"bills name:string":                     `GET "/bills", which features/my/own/mine.go`,
 		"trips name:string":                     `live query "trip", which features/my/own/mine.go`,
 		"hikes name:string":                     `live query "hikes", which features/my/own/mine.go`,

@@ -17,6 +17,7 @@ type resource struct {
 	HasPage   bool
 	Existing  *existingTable // nil if the resource has a migration
 	tables    schema         // of the application, with this table
+	hasTables bool           // migrations have created its tables already, as for a resource whose code was deleted
 
 	// Only lines have these.
 	parent *resource
@@ -41,16 +42,19 @@ func planResource(app *application, request request) (addition, error) {
 	if err != nil {
 		return addition{}, err
 	}
-	if err := app.checkTeamPage(request); err != nil {
+	if err := app.checkTeamPage(request); err != nil && !r.hasTables { // the routes below an earlier page are its tabs
 		return addition{}, err
 	}
 	files, err := r.render(r, "resource", "resource")
 	if err != nil {
 		return addition{}, err
 	}
-	// "make dev" applies a migration as soon as it exists, so it is the last file.
-	files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
+	if r.hasTables {
+		notes = append(notes, fmt.Sprintf("The table %s exists with these columns, so it keeps its rows, and there is no new migration.", r.Many))
+	} else { // "make dev" applies a migration as soon as it exists, so it is the last file
+		files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
+	}
 	for _, f := range r.allReferences() {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
@@ -89,9 +93,8 @@ func newResource(app *application, request request, tables schema) (*resource, e
 	if err := app.checkNotExisting(r, fields); err != nil {
 		return nil, err
 	}
-	tables.apply(string(r.migration()))
-	if r.IsTeam {
-		tables.markTeams()
+	if err := r.addTables(); err != nil {
+		return nil, err
 	}
 	r.avoidTitleOfParent(request.under)
 	for i, f := range fields {
@@ -127,14 +130,11 @@ func (r *resource) checkNames() error {
 		return err
 	}
 	table := string(r.Many)
-	_, exists := r.tables[table]
 	switch {
 	case isKeyword(table):
 		return fmt.Errorf("%q is a keyword of SQL: choose another name, such as app_%[1]s", table)
 	case slices.ContainsFunc(reservedPrefixes, func(prefix string) bool { return strings.HasPrefix(table+"_", prefix) }):
 		return fmt.Errorf("names that begin with %s are reserved: choose another, such as app_%s", strings.Join(reservedPrefixes, ", "), table)
-	case exists:
-		return fmt.Errorf("a migration already creates the table %s: choose another name, or change that table with a new migration", table)
 	}
 	return nil
 }

@@ -1,0 +1,50 @@
+package generate
+
+import (
+	"io"
+	"maps"
+	"os"
+	"strings"
+	"testing"
+)
+
+const invoicesAgain = "--team --page invoices subject:string:unique customer:references pdf:file? state:enum:open,paid lines.price:money"
+
+func folderWithoutCodeOfInvoices(t *testing.T) (f folder, before map[string]string) {
+	f = newFolder(t)
+	f.generate("--team customers name:string")
+	f.generate(invoicesAgain)
+	f.generate("--team --under invoice payments amount:money invoice:references")
+	before = f.files()
+	f.remove("features/invoices")
+	return f, before
+}
+
+func TestResourceWhoseCodeWasDeletedIsGeneratedAgainOnItsTable(t *testing.T) {
+	f, before := folderWithoutCodeOfInvoices(t)
+	if out := f.generate(invoicesAgain); !strings.Contains(out, "no new migration") {
+		t.Errorf("the output is:\n%s", out)
+	}
+	if !maps.Equal(before, f.files()) {
+		t.Error("the files differ from those of the first command")
+	}
+}
+
+func TestCodeThatDoesNotFitTheTableIsRefused(t *testing.T) {
+	f, _ := folderWithoutCodeOfInvoices(t)
+	before := f.files()
+	for line, want := range map[string]string{
+		"--shared invoices subject:string":                                                "also has the columns team_id",
+		"invoices subject:string":                                                         "lacks owner in",
+		"--team invoices subject:int":                                                     "lacks subject in",
+		"--team invoices subject:string":                                                  "also has the columns customer_id",
+		"--team invoices subject:string customer:references state:string a:int":           "lacks a in",
+		"--team invoices subject:string customer:references state:string lines.price:int": "invoice_lines, which lacks price in",
+		"--team invoices subject:string customer:references state:string parts.price:int": "none creates invoice_parts",
+	} {
+		err := Run(f.path, os.DirFS("../../_starter"), strings.Fields(line), io.Discard)
+		if err == nil || !strings.Contains(err.Error(), want) || !maps.Equal(before, f.files()) {
+			t.Errorf("%s: the error is %v, want one with %q, and no change", line, err, want)
+		}
+	}
+}
