@@ -81,6 +81,7 @@ func TestTabWithoutThePageOfItsParentEndsTheStart(t *testing.T) {
 	t.Parallel()
 	s := applicationWithoutExamples.copy(t)
 	s.removeFeature("rooms")
+	s.env["BASE_URL"] = "http://127.0.0.1"
 	s.env["ADDR"] = "127.0.0.1:-1" // a program that gets as far as listening fails too
 	s.wantFailure("go run .", `a feature has a tab under "rooms"`, "add the feature that has the page")
 }
