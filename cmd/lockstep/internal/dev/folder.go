@@ -1,7 +1,6 @@
 package dev
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -9,22 +8,17 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
 	"github.com/fsnotify/fsnotify"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 )
 
 // maxRead is the size above which a file is compared by its time and size, and not by its content.
 const maxRead = 1 << 20
-
-var (
-	embedDirective = regexp.MustCompile(`(?m)^\s*//go:embed\s(.*)`)
-	embedPattern   = regexp.MustCompile("\"[^\"]*\"|`[^`]*`|\\S+")
-)
 
 // folder finds the files of which the application is built. An event of the watcher is only a reason to scan the folder again, so
 // it does not matter how an editor saves, or in which order a folder and its files appear. Names are relative and have forward slashes.
@@ -121,16 +115,11 @@ func (f *folder) add(name string) {
 		return
 	}
 	f.files[name] = digest(content)
-	if ext := path.Ext(name); ext != ".go" && ext != ".templ" || !bytes.Contains(content, []byte("//go:embed")) {
+	if ext := path.Ext(name); ext != ".go" && ext != ".templ" {
 		return
 	}
-	for _, directive := range embedDirective.FindAllSubmatch(content, -1) {
-		for _, pattern := range embedPattern.FindAllString(string(directive[1]), -1) {
-			if unquoted, err := strconv.Unquote(pattern); err == nil {
-				pattern = unquoted
-			}
-			f.embeds = append(f.embeds, path.Join(path.Dir(name), strings.TrimPrefix(pattern, "all:")))
-		}
+	for _, pattern := range gosource.EmbedPatterns(content) {
+		f.embeds = append(f.embeds, path.Join(path.Dir(name), strings.TrimPrefix(pattern, "all:")))
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"path"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 )
 
 // claim is a name that an application can have only once. It reads as part of a sentence: `the form "add_note"`.
@@ -43,39 +45,10 @@ var routerMethods = map[string]string{"Get": "the route GET", "Mount": "the rout
 // identifiers returns what a file declares for its package.
 func (s source) identifiers() []identifier {
 	var all []identifier
-	add := func(name string) {
-		if name != "_" && name != "init" {
-			all = append(all, identifier{path.Dir(s.name), name})
-		}
+	for _, name := range gosource.Declared(s.syntax) {
+		all = append(all, identifier{path.Dir(s.name), name})
 	}
-	ast.Inspect(s.syntax, func(node ast.Node) bool {
-		switch node := node.(type) {
-		case *ast.File, *ast.GenDecl:
-			return true
-		case *ast.FuncDecl:
-			add(receiverOf(node) + node.Name.Name)
-		case *ast.TypeSpec:
-			add(node.Name.Name)
-		case *ast.ValueSpec:
-			for _, name := range node.Names {
-				add(name.Name)
-			}
-		}
-		return false
-	})
 	return all
-}
-
-// receiverOf returns the type of a method with a dot, or "" for a function.
-func receiverOf(function *ast.FuncDecl) string {
-	if function.Recv.NumFields() == 0 {
-		return ""
-	}
-	receiver := strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")
-	if receiver == "app" { // the alias that code of release 0.6 uses
-		return "App."
-	}
-	return receiver + "."
 }
 
 // claims returns the names that a file gives to Lockstep, to the router and to package site. Those of a test are in no program.

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
@@ -86,7 +87,7 @@ func findList(f file) (featureList, error) {
 	ast.Inspect(syntax, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
-			if receiverOf(node)+node.Name.Name == "features" {
+			if gosource.FunctionName(node) == "features" {
 				declaration = node
 			}
 			return false

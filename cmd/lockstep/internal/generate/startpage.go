@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 )
 
 // chatFiles have the example chat: the first in a new application, and the second in one that began with release 0.5 or 0.6.
@@ -46,7 +48,7 @@ func servesStartPage(source *ast.File) bool {
 	ast.Inspect(source, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
-			return receiverOf(node)+node.Name.Name != "App.routes" // each feature replaces the start page in there
+			return gosource.FunctionName(node) != "App.routes" // each feature replaces the start page in there
 		case *ast.CallExpr:
 			function := types.ExprString(node.Fun)
 			_, path := registeredBy(node, constants)

@@ -2,14 +2,13 @@ package update
 
 import (
 	"fmt"
-	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
@@ -23,44 +22,10 @@ func declaredIn(name string, content []byte) map[string]bool {
 	if templcode.IsGenerated(name) || strings.HasSuffix(parsed.Name.Name, "_test") {
 		return names
 	}
-	for _, declaration := range parsed.Decls {
-		for _, declared := range namesOf(declaration) {
-			names[declared] = true
-		}
+	for _, declared := range gosource.Declared(parsed) {
+		names[declared] = true
 	}
 	return names
-}
-
-func namesOf(declaration ast.Decl) []string {
-	var names []string
-	ast.Inspect(declaration, func(node ast.Node) bool {
-		switch node := node.(type) {
-		case *ast.GenDecl:
-			return true
-		case *ast.FuncDecl:
-			names = append(names, receiverOf(node)+node.Name.Name)
-		case *ast.TypeSpec:
-			names = append(names, node.Name.Name)
-		case *ast.ValueSpec:
-			for _, name := range node.Names {
-				names = append(names, name.Name)
-			}
-		}
-		return false
-	})
-	return slices.DeleteFunc(names, func(name string) bool { return name == "_" || name == "init" })
-}
-
-// receiverOf returns the type of a method and a dot, or "". The old name of App stands for the same type.
-func receiverOf(function *ast.FuncDecl) string {
-	if function.Recv.NumFields() == 0 {
-		return ""
-	}
-	name := strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")
-	if name == "app" {
-		name = "App"
-	}
-	return name + "."
 }
 
 // checkOwnNames returns an error if the code of a flat application declares names that today's package site has too.

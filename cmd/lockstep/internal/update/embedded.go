@@ -8,19 +8,16 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 )
 
 // tablesOfTests is in the main folder's testdata, because the tests of all folders read it.
 const tablesOfTests = "testdata/tables.sql"
 
-var (
-	embedDirective = regexp.MustCompile(`(?m)^\s*//go:embed\s(.*)`)
-	embedPattern   = regexp.MustCompile("\"[^\"]*\"|`[^`]*`|\\S+")
-	// embedOfStarter matches the directives that today's starter has in main.go.
-	embedOfStarter = regexp.MustCompile(`//go:embed .*\nvar (assets|migrations) embed\.FS`)
-)
+// embedOfStarter matches the directives that today's starter has in main.go.
+var embedOfStarter = regexp.MustCompile(`//go:embed .*\nvar (assets|migrations) embed\.FS`)
 
 // dataOf returns the files that move with some code: those that it embeds, because go:embed reaches no folder above, and its testdata.
 func (pl planner) dataOf(code map[string][]byte) (map[string][]byte, error) {
@@ -75,20 +72,15 @@ func (pl planner) whyItCannotMove(name string) string {
 // embeddedBy returns the files that the go:embed directives in some code name.
 func embeddedBy(folder fs.FS, code []byte) ([]string, error) {
 	var names []string
-	for _, directive := range embedDirective.FindAllSubmatch(code, -1) {
-		for _, pattern := range embedPattern.FindAllString(string(directive[1]), -1) {
-			if unquoted, err := strconv.Unquote(pattern); err == nil {
-				pattern = unquoted
+	for _, pattern := range gosource.EmbedPatterns(code) {
+		pattern, hasHidden := strings.CutPrefix(pattern, "all:")
+		matches, _ := fs.Glob(folder, pattern) // the compiler reports a malformed pattern
+		for _, match := range matches {
+			found, err := filesBelow(folder, match, hasHidden)
+			if err != nil {
+				return nil, err
 			}
-			pattern, hasHidden := strings.CutPrefix(pattern, "all:")
-			matches, _ := fs.Glob(folder, pattern) // the compiler reports a malformed pattern
-			for _, match := range matches {
-				found, err := filesBelow(folder, match, hasHidden)
-				if err != nil {
-					return nil, err
-				}
-				names = append(names, found...)
-			}
+			names = append(names, found...)
 		}
 	}
 	return names, nil

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
@@ -139,7 +140,7 @@ func withoutUnfit(code []byte, declared, ofStarter map[string]bool) ([]byte, err
 	isLacking := func(name string) bool { return ofStarter[name] && !declared[name] }
 	for _, declaration := range slices.Backward(parsed.Decls[1:]) { // the first has the imports
 		start, end := offset(declaration.Pos()), offset(declaration.End())
-		isTaken := slices.ContainsFunc(namesOf(declaration), func(name string) bool { return declared[name] })
+		isTaken := slices.ContainsFunc(gosource.Declared(declaration), func(name string) bool { return declared[name] })
 		text := string(code[start:end])
 		alias := plainAlias.FindStringSubmatch(text)
 		switch {
