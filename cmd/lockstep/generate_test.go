@@ -179,7 +179,7 @@ func (s *shell) runTests(byFolder map[string][]string) {
 
 // randomActors returns the arguments of several commands. Go or the application has another use for each of their names as a package.
 func randomActors(random *rand.Rand) (lines []string) {
-	names := strings.Fields("site url select import internal vendor testdata embed string ui sitetest myapp")
+	names := strings.Fields("site url select import internal vendor testdata embed bool ui sitetest myapp")
 	for i, n := range random.Perm(len(names)) {
 		if i == 0 || full {
 			lines = append(lines, "--actor "+[]string{"", "--admin", "--team", "--shared"}[i%4]+" "+names[n])
@@ -192,7 +192,7 @@ func randomActors(random *rand.Rand) (lines []string) {
 // names that main.go and the tests use, irregular plurals, and the longest possible. A full run has all of them in one application.
 func randomResources(random *rand.Rand) []string {
 	plurals := strings.Fields(`people types rows tables funcs api_keys pages errors contexts statuses filters records assets
-		maps ranges children queries keys responsibilities_of_editors files features urls sites strings views lists values`)
+		maps ranges children queries keys responsibilities_of_editors files features strings views lists`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
 	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references file")
