@@ -2,34 +2,41 @@ package generate
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 )
 
-// addTables adds the tables of the resource to those of the application. If migrations have created them already, the resource is
-// generated again, as when it moves into a folder. Its code must then fit them as they are.
-func (r *resource) addTables() error {
-	stored := maps.Clone(r.tables)
-	r.tables.apply(string(r.migration()))
-	if r.IsTeam {
-		r.tables.markTeams()
-	}
-	_, r.hasTables = stored[string(r.Many)]
+// A resource whose code was deleted can be generated again on its table, as when it moves into a folder. Its users then get rights to the
+// stored rows. So the table must come from this command, and the new code must fit it as it is.
+
+// checkStored returns an error if the migrations have a table of the resource, and it cannot be generated again.
+func (r *resource) checkStored(m migrations) error {
+	_, hasTable := m.tables[string(r.Many)]
+	isGenerated := slices.Contains(m.subjects, string(r.Many)) && !slices.Contains(accountTables, string(r.Many))
 	for _, part := range slices.Concat([]*resource{r}, r.Lines) {
 		table := string(part.Many)
-		columns, exists := stored[table]
-		switch difference := columns.differenceFrom(r.tables[table]); {
-		case !exists && r.hasTables:
-			return fmt.Errorf("a migration already creates the table %s, but none creates %s: leave out these lines, or choose another name", r.Many, table)
-		case exists && !r.hasTables:
+		stored, exists := m.tables[table]
+		difference := stored.differenceFrom(r.tables[table])
+		switch {
+		case exists && (!hasTable || !isGenerated):
 			return fmt.Errorf("a migration already creates the table %s: choose another name, or change that table with a new migration", table)
+		case !exists && hasTable:
+			return fmt.Errorf("a migration already creates the table %s, but none creates %s: leave out these lines, or choose another name", r.Many, table)
 		case exists && difference != "":
-			return fmt.Errorf("a migration already creates the table %s, which %s: choose another name, "+
-				"or, to write its code again, repeat its flags and fields", table, difference)
+			return r.errorOfStored(table, difference)
+		}
+	}
+	for index := range relationsOf([]file{{"migrations/", r.migration()}}) {
+		if hasTable && strings.HasPrefix(index, string(r.Many)+"_unique_") && m.names[index].kind == "" {
+			return r.errorOfStored(string(r.Many), "lacks the index "+index)
 		}
 	}
 	return nil
+}
+
+func (r *resource) errorOfStored(table, difference string) error {
+	return fmt.Errorf("a migration already creates the table %s, which %s: choose another name, "+
+		"or, to write the code of %s again, repeat its flags and fields", table, difference, r.Many)
 }
 
 // differenceFrom completes a sentence about a stored table if code for the wanted columns cannot use it. Otherwise it returns "".
@@ -37,7 +44,8 @@ func (cs columns) differenceFrom(wanted columns) string {
 	var lacking, further []string
 	for _, c := range wanted {
 		isSame := func(other column) bool {
-			return other.name == c.name && other.sqlType == c.sqlType && other.refersTo == c.refersTo && other.unit == c.unit
+			return other.name == c.name && other.sqlType == c.sqlType && other.refersTo == c.refersTo && other.unit == c.unit &&
+				other.isNullable == c.isNullable
 		}
 		if !slices.ContainsFunc(cs, isSame) {
 			lacking = append(lacking, c.name)

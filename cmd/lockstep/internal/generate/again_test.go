@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-const invoicesAgain = "--team --page invoices subject:string:unique customer:references pdf:file? state:enum:open,paid lines.price:money"
+const invoicesAgain = "--team --page invoices subject:string:unique customer:references pdf:file? due:date? state:enum:open,paid lines.price:money"
 
 func folderWithoutCodeOfInvoices(t *testing.T) (f folder, before map[string]string) {
 	f = newFolder(t)
@@ -35,6 +35,10 @@ func TestCodeThatDoesNotFitTheTableIsRefused(t *testing.T) {
 	before := f.files()
 	for line, want := range map[string]string{
 		"--shared invoices subject:string":                                                "also has the columns team_id",
+		"--team invoices subject:string due:date":                                         "lacks due in",
+		"--team invoices subject:string customer:references:unique state:string":          "lacks the index invoices_unique_customer_id",
+		"--shared users name:string email:email admin:bool":                               "already creates the table users: choose",
+		"--team invoice_lines invoice:references position:int price:money":                "already creates the table invoice_lines: choose",
 		"invoices subject:string":                                                         "lacks owner in",
 		"--team invoices subject:int":                                                     "lacks subject in",
 		"--team invoices subject:string":                                                  "also has the columns customer_id",

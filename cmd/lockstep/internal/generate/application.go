@@ -107,8 +107,12 @@ func (app *application) learn(s source) {
 	for _, id := range s.identifiers() {
 		app.identifiers[id] = s.name
 	}
+	folder := path.Dir(s.name)
+	hasSiteRouter := folder == "." || folder == siteFolder || strings.HasPrefix(folder, featuresFolder+"/")
 	for _, c := range s.claims() {
-		app.claims[c] = s.name
+		if hasSiteRouter || !c.isRoute() { // the paths of other packages are below a prefix, or those of a client
+			app.claims[c] = s.name
+		}
 	}
 	if !s.isTest() {
 		maps.Copy(app.titles, titlesIn(s.syntax))

@@ -19,6 +19,8 @@ type claim string
 func pageRoute(path string) claim { return claim(fmt.Sprintf("the route GET %q", path)) }
 func rowPage(table name) claim    { return claim(fmt.Sprintf("the page for the rows of %q", table)) }
 
+func (c claim) isRoute() bool { return strings.HasPrefix(string(c), "the route ") }
+
 // identifier is a name that the package in a folder can have only once. A method has its receiver's type before it: App.routes.
 type identifier struct{ folder, name string }
 

@@ -104,8 +104,9 @@ func findList(f file) (featureList, error) {
 	}
 	for node := range ast.Preorder(declaration) {
 		if literal, ok := node.(*ast.CompositeLit); ok && isListOfFeatures(literal.Type) {
-			list.literal = literal
-			break
+			if list.literal == nil || len(literal.Elts) > len(list.literal.Elts) { // another can be for a special case
+				list.literal = literal
+			}
 		}
 	}
 	return list, nil
@@ -173,7 +174,11 @@ func (l featureList) element(at end, code string) insertion {
 func (l featureList) importOf(feature goPackage, name string) insertion {
 	for _, spec := range l.syntax.Imports {
 		if other := importedPath(spec); strings.HasPrefix(other, feature.Module+"/") && other > feature.importPath() && l.beginsLine(spec.Pos()) {
-			return insertion{l.startOfLine(spec.Pos()), l.indentOf(spec.Pos()) + feature.importAs(name) + "\n"}
+			start := spec.Pos()
+			if spec.Doc != nil {
+				start = spec.Doc.Pos()
+			}
+			return insertion{l.startOfLine(start), l.indentOf(spec.Pos()) + feature.importAs(name) + "\n"}
 		}
 	}
 	return insertion{l.syntax.Name.End(), "\n\nimport " + feature.importAs(name)}

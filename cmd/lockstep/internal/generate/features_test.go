@@ -41,6 +41,9 @@ func TestFeatureIsImportedInAnyMain(t *testing.T) {
 			"var features = append([]s.Feature{a.Feature, board.Feature}, more...)\n",
 		"import (\n  \"M/internal/site\"\n  mine \"M/features/board\"\n)\nvar features  =  []site.Feature{\n}\n": "" +
 			"import (\n  \"M/internal/site\"\n  mine \"M/features/board\"\n)\nvar features  =  []site.Feature{\n\tmine.Feature,\n}\n",
+		"import (\n\t// why\n\t\"M/internal/site\"\n)\n\nvar features = either([]site.Feature{}, []site.Feature{a})\n": "" +
+			"import (\n\t\"M/features/board\"\n\t// why\n\t\"M/internal/site\"\n)\n\n" +
+			"var features = either([]site.Feature{}, []site.Feature{a, board.Feature})\n",
 	} {
 		asFile := func(code string) string {
 			return "package main\n\n" + strings.ReplaceAll(code, `"M/`, `"example.com/myapp/`)
@@ -52,6 +55,13 @@ func TestFeatureIsImportedInAnyMain(t *testing.T) {
 			t.Errorf("%s\nbecomes\n%s", before, got)
 		}
 	}
+}
+
+func TestPathsOfOtherPackagesAreNotTaken(t *testing.T) {
+	f := newFolder(t)
+	f.write("internal/api/api.go", `package api; func Routes(r chi.Router) { r.Get("/products", list) }`)
+	f.write("internal/site/api.go", `package site; import "example.com/myapp/internal/api"; func mountAPI(r chi.Router) { r.Route("/api", api.Routes) }`)
+	f.generate("products name:string")
 }
 
 func TestMissingListIsNamed(t *testing.T) {

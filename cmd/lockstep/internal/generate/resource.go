@@ -3,6 +3,7 @@ package generate
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -17,7 +18,6 @@ type resource struct {
 	HasPage   bool
 	Existing  *existingTable // nil if the resource has a migration
 	tables    schema         // of the application, with this table
-	hasTables bool           // migrations have created its tables already, as for a resource whose code was deleted
 
 	// Only lines have these.
 	parent *resource
@@ -38,11 +38,15 @@ func planResource(app *application, request request) (addition, error) {
 	if request.IsTeam || app.hasTeams() {
 		migrations.tables.markTeams()
 	}
-	r, err := newResource(app, request, migrations.tables)
+	r, err := newResource(app, request, maps.Clone(migrations.tables))
 	if err != nil {
 		return addition{}, err
 	}
-	if err := app.checkTeamPage(request); err != nil && !r.hasTables { // the routes below an earlier page are its tabs
+	if err := r.checkStored(migrations); err != nil {
+		return addition{}, err
+	}
+	_, hasTable := migrations.tables[string(r.Many)]
+	if err := app.checkTeamPage(request); err != nil && !hasTable { // the routes below an earlier page are its tabs
 		return addition{}, err
 	}
 	files, err := r.render(r, "resource", "resource")
@@ -50,8 +54,8 @@ func planResource(app *application, request request) (addition, error) {
 		return addition{}, err
 	}
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
-	if r.hasTables {
-		notes = append(notes, fmt.Sprintf("The table %s exists with these columns, so it keeps its rows, and there is no new migration.", r.Many))
+	if hasTable {
+		notes = append(notes, fmt.Sprintf("The table %s exists, so there is no new migration. THESE RIGHTS NOW HOLD FOR ITS STORED ROWS.", r.Many))
 	} else { // "make dev" applies a migration as soon as it exists, so it is the last file
 		files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	}
@@ -93,8 +97,9 @@ func newResource(app *application, request request, tables schema) (*resource, e
 	if err := app.checkNotExisting(r, fields); err != nil {
 		return nil, err
 	}
-	if err := r.addTables(); err != nil {
-		return nil, err
+	tables.apply(string(r.migration()))
+	if r.IsTeam {
+		tables.markTeams()
 	}
 	r.avoidTitleOfParent(request.under)
 	for i, f := range fields {

@@ -14,9 +14,10 @@ import (
 
 // migrations is what the application's folder of that name says about its database.
 type migrations struct {
-	tables schema
-	names  relations
-	last   string // the highest version, with its leading zeros
+	subjects []string // the names of the files after their numbers
+	tables   schema
+	names    relations
+	last     string // the highest version, with its leading zeros
 }
 
 // schema has tables by their names. It comes from the text of migrations, because those for PostgreSQL cannot run without a server.
@@ -29,6 +30,7 @@ type column struct {
 	sqlType    string // its first word
 	refersTo   string // a table, or ""
 	isRequired bool   // an INSERT must give it a value
+	isNullable bool   // it lacks NOT NULL
 	isString   bool   // it has the index that a field of the type string gets
 	isEnum     bool   // it has the index that an enum gets
 	isTitle    bool   // its field in the application's code has the fieldtag title
@@ -84,6 +86,8 @@ func readMigrations(folder string, pending ...file) (migrations, error) {
 		if err != nil {
 			return migrations{}, err
 		}
+		_, subject, _ := strings.Cut(strings.TrimSuffix(entry.Name(), ".sql"), "_")
+		m.subjects = append(m.subjects, subject)
 		m.tables.apply(string(script))
 		m.names.apply(string(script))
 	}
@@ -162,6 +166,7 @@ func (s schema) alter(table, action string) {
 		s[table] = slices.DeleteFunc(s[table], func(c column) bool { return c.name == m[1] })
 	} else if m := addColumn.FindStringSubmatch(action); m != nil && !isKeyword(m[1]) { // a constraint begins with a keyword
 		c := column{name: m[1], sqlType: m[2], isRequired: strings.Contains(m[3], " not null") && !strings.Contains(m[3]+" ", " default ")}
+		c.isNullable = !strings.Contains(m[3], " not null")
 		c.unit = textIf(strings.HasSuffix(m[3], " in cents"), "cents")
 		if key := foreignKey.FindStringSubmatch(m[3]); key != nil {
 			c.refersTo = key[1]

@@ -72,7 +72,7 @@ func (f file) parse(positions *token.FileSet) (*ast.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parser.ParseFile(positions, f.name, code, parser.SkipObjectResolution)
+	return parser.ParseFile(positions, f.name, code, parser.ParseComments|parser.SkipObjectResolution)
 }
 
 func importedPath(spec *ast.ImportSpec) string {
