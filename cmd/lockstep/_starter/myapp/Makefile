@@ -3,8 +3,8 @@
 dev: ## runs the application, and shows each saved change in open pages
 	go tool lockstep dev
 
-# On PostgreSQL, the folders take turns, because together they would need more than its 100 connections.
 test: generate
+	@# On PostgreSQL, the folders take turns, because together they would need more than its 100 connections.
 	go test $(if $(TEST_DATABASE_URL),-p 1) ./...
 
 # Without cgo, the program needs no C library. For another machine: GOOS=linux GOARCH=arm64 make build

@@ -2,6 +2,7 @@ package generate
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -32,6 +33,27 @@ func (r *resource) checkStored(m migrations) error {
 		}
 	}
 	return nil
+}
+
+// notesOnStored says what the new code does with the stored table.
+func (r *resource) notesOnStored(m migrations) []string {
+	notes := []string{fmt.Sprintf("The table %s exists, so there is no new migration. THESE RIGHTS NOW HOLD FOR ITS STORED ROWS.", r.Many)}
+	var unused []string
+	for _, table := range slices.Sorted(maps.Keys(m.tables)) {
+		isPart := table == string(r.Many) || slices.ContainsFunc(r.Lines, func(lines *resource) bool { return string(lines.Many) == table })
+		if stored := m.tables[table]; !isPart && strings.HasPrefix(table, string(r.One)+"_") && stored.has("position") && stored.has(string(r.One)+"_id") {
+			unused = append(unused, table)
+		}
+		for _, c := range m.tables[table] {
+			if isPart && !r.tables[table].has(c.name) {
+				unused = append(unused, table+"."+c.name)
+			}
+		}
+	}
+	if len(unused) > 0 {
+		notes = append(notes, "The new code neither shows nor changes: "+strings.Join(unused, ", "))
+	}
+	return notes
 }
 
 func (r *resource) errorOfStored(table, difference string) error {

@@ -30,6 +30,14 @@ func TestResourceWhoseCodeWasDeletedIsGeneratedAgainOnItsTable(t *testing.T) {
 	}
 }
 
+func TestStoredDataThatTheNewCodeLeavesOutIsNamed(t *testing.T) {
+	f, _ := folderWithoutCodeOfInvoices(t)
+	out := f.generate("--team --page invoices subject:string customer:references state:enum:open")
+	if !strings.Contains(out, "nor changes: invoice_lines, invoices.pdf, invoices.due\n") {
+		t.Errorf("the output is:\n%s", out)
+	}
+}
+
 func TestCodeThatDoesNotFitTheTableIsRefused(t *testing.T) {
 	f, _ := folderWithoutCodeOfInvoices(t)
 	before := f.files()

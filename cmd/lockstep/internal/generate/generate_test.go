@@ -126,7 +126,7 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 	f.write("features/my/own/mine.go", "package own\n"+`import "example.com/myapp/internal/api"; const path = "/bills"`+"\n"+
 		`var _, _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour"), r.Get(path, h)`+"\n"+
 		`var _, _, _ = table.NewList("hikes", r, q), table.NewOne("walk", r), table.ChoicesOf[string]("ride_user_choices", s)`)
-	f.write("internal/api/api.templ", "package api\n\nvar _ = r.Post(\"/cars\", h)\n")
+	f.write("internal/api/api.templ", "package api\n\nvar _ = views.DefineForm[Car](\"add_car\")\n")
 	f.write("features/boats/mine_test.go", "package boats")
 	f.write("features/ships/ships_templ.go", "package ships")
 	f.write("migrations/005_mine.sql", "CREATE TABLE numbered (id integer PRIMARY KEY, name text);")
@@ -176,7 +176,7 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 		"walks name:string":                     `live query "walk", which features/my/own/mine.go`,
 		"rides user:references":                 `live query "ride_user_choices", which features/my/own/mine.go`,
 		"tours name:string":                     `form "add_tour", which features/my/own/mine.go`,
-		"cars name:string":                      `POST "/cars", which internal/api/api.templ`,
+		"cars name:string":                      `the form "add_car", which internal/api/api.templ`,
 		"boats name:string":                     "the folder features/boats has a feature already",
 		"ships name:string":                     "the file features/ships/ships_templ.go exists",
 		"--actor chat":                          "the folder features/chat",
@@ -257,7 +257,7 @@ func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
 	earlier, err := starter.Starter{Files: map[string][]byte{"main.go": nil}}.Record()
 	must(t, err)
 	for _, c := range []struct{ file, declaration, name string }{
-		{"internal/site/feature.go", "func ", "InAnyScope"},
+		{"internal/site/rowscope.go", "func ", "InAnyScope"},
 		{"internal/sitetest/steps.go", "func (s Site) ", "Download"},
 		{"internal/ui/field.templ", "templ ", "MoneyField"},
 		{"internal/ui/link.go", "func (l Link) ", "With"},

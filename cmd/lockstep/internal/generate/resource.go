@@ -55,7 +55,7 @@ func planResource(app *application, request request) (addition, error) {
 	}
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
 	if hasTable {
-		notes = append(notes, fmt.Sprintf("The table %s exists, so there is no new migration. THESE RIGHTS NOW HOLD FOR ITS STORED ROWS.", r.Many))
+		notes = append(notes, r.notesOnStored(migrations)...)
 	} else { // "make dev" applies a migration as soon as it exists, so it is the last file
 		files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	}

@@ -82,6 +82,15 @@ func (r repository) filesThatMatch(ctx context.Context, pattern string, paths ..
 	return strings.Split(strings.TrimSuffix(names, "\x00"), "\x00"), err
 }
 
+// ignoredAmong returns the names that a rule of Git ignores. The files need not exist.
+func (r repository) ignoredAmong(ctx context.Context, names []string) ([]string, error) {
+	ignored, err := r.run(ctx, []byte(strings.Join(names, "\x00")), "check-ignore", "--no-index", "-z", "--stdin")
+	if exitCode(err) == 1 {
+		return nil, nil
+	}
+	return strings.Split(strings.TrimSuffix(ignored, "\x00"), "\x00"), err
+}
+
 // mergeFile is the three-way merge of Git.
 func (r repository) mergeFile(ctx context.Context, v versions) (content []byte, isClean bool, err error) {
 	scratch, err := os.MkdirTemp("", "lockstep-update-")

@@ -24,6 +24,9 @@ const siteFolder = starter.SiteFolder + "/"
 
 var (
 	mainClause = regexp.MustCompile(`(?m)^(\x{FEFF}?package[ \t]+)main((?:_test)?\b)`)
+	headOfMain = regexp.MustCompile(`(?m)^func main\(\) \{\r?\n`)
+	// headOfTodaysMain matches the comment of Main, its signature, and the line that stores its arguments.
+	headOfTodaysMain = regexp.MustCompile(`(?m)^(//.*\n)*func Main\(.*\{\n.*\n`)
 	// isIgnoredByGo matches the constraint of a program that is run by its file's name, as for go:generate.
 	isIgnoredByGo = regexp.MustCompile(`(?m)^//go:build +ignore\b`)
 	// exampleLine matches the import of an example in today's main.go, and its line in the list.
@@ -73,12 +76,31 @@ func (app *application) moveIfFlat(ctx context.Context, parts []part) (move, err
 	if err := pl.moveFiles(&m, code, data); err != nil {
 		return move{}, fmt.Errorf("nothing has changed, because %w", err)
 	}
+	if err := app.checkNotIgnored(ctx); err != nil {
+		return move{}, err
+	}
 	for i, p := range parts {
 		if isFlat(p.old, p.today) {
 			parts[i].old = movedStarter(p.old, p.today)
 		}
 	}
 	return m, nil
+}
+
+// checkNotIgnored returns an error if Git would ignore a file in its new place, and so lose it.
+func (app *application) checkNotIgnored(ctx context.Context) error {
+	var names []string
+	for _, name := range slices.Sorted(maps.Keys(app.moved)) {
+		if app.moved[name] != nil && !templcode.IsGenerated(name) {
+			names = append(names, name)
+		}
+	}
+	ignored, err := app.git.ignoredAmong(ctx, names)
+	if err != nil || len(ignored) == 0 {
+		return err
+	}
+	return fmt.Errorf("nothing has changed, because Git would ignore these files in their new places:\n%s"+
+		`"git check-ignore -v --no-index FILE" names the rule. Narrow it or add an exception, commit, and run the command again`, wrapped(ignored))
 }
 
 // filesToMove returns the contents of package main, and of the files that it embeds or tests with. Its error says what is in the way.
@@ -147,8 +169,7 @@ func (pl planner) moveFiles(m *move, code, data map[string][]byte) error {
 	}
 	hasTeams := pl.old["team.go"] != nil
 	for name, content := range code {
-		content = mainClause.ReplaceAll(content, []byte("${1}site${2}"))
-		content = withFeatureList(content, pl.old["app.go"], pl.next[siteFolder+"app.go"], hasTeams)
+		content = withFeatureList(inPackageSite(content, pl.next[siteFolder+"main.go"]), pl.old["app.go"], pl.next[siteFolder+"app.go"], hasTeams)
 		moved[name], moved[siteFolder+name] = nil, withExports(name, content, pl.old[name], pl.next[siteFolder+name])
 		switch {
 		case templcode.IsGenerated(name):
@@ -175,6 +196,15 @@ func (pl planner) moveFiles(m *move, code, data map[string][]byte) error {
 	return nil
 }
 
+// inPackageSite changes the package of some code. Its function main, if it has that, begins as Main does in today's main.go.
+func inPackageSite(code, todaysMain []byte) []byte {
+	code = mainClause.ReplaceAll(code, []byte("${1}site${2}"))
+	if head := headOfTodaysMain.Find(todaysMain); head != nil {
+		code = headOfMain.ReplaceAllLiteral(code, withLineEndsOf(code, head))
+	}
+	return code
+}
+
 func withoutExamples(main []byte) []byte {
 	return formatted(exampleLine.ReplaceAll(main, nil))
 }
@@ -188,7 +218,7 @@ func movedStarter(old, today starter.Starter) starter.Starter {
 		case path.Dir(name) != "." || !isCode(name) || next == nil && today.Files[name] != nil:
 			files[name] = content
 		case exampleOf(name) == "":
-			content = mainClause.ReplaceAll(content, []byte("${1}site${2}"))
+			content = inPackageSite(content, today.Files[siteFolder+"main.go"])
 			files[siteFolder+name] = withExports(name, withTodaysFeatureList(content, next), old.Files[name], next)
 		}
 	}

@@ -39,7 +39,7 @@ func members() feature {
 	}
 }
 `
-	flatMain = "package main\n\nfunc main() {}\n"
+	flatMain = "package main\n\nfunc main() {\n\tprintln()\n}\n"
 )
 
 func flatStarter() starter.Starter {
@@ -56,7 +56,7 @@ func starterWithFolders() starter.Starter {
 	for name, content := range map[string]string{
 		siteFolder + "app.go":     "package site\n\n// features are few.\nfunc features() []Feature {\n\treturn []Feature{}\n}\n\ntype App struct{}\n",
 		siteFolder + "feature.go": export(flatFeature),
-		siteFolder + "main.go":    "package site\n\nfunc Main() {}\n",
+		siteFolder + "main.go":    "package site\n\n// Main runs.\nfunc Main(files any) {\n\t_ = files\n\tprintln()\n}\n",
 		"features/chat/chat.go":   "package chat\n",
 		"main.go":                 "package main\n\nimport (\n\t\"myapp/features/chat\"\n\t\"os\"\n)\n\nvar features = []any{\n\tchat.Feature,\n}\n",
 		"README.md":               plain,
@@ -121,6 +121,11 @@ func TestEditedLinesGetTheExportedNames(t *testing.T) {
 	wantTexts(t, files, oldNamesFile, "var ownerOf = OwnerOf\n", " []*sql.DB\n}", "hooks: f.hooks,\n", "type app = App\n")
 }
 
+func TestEditsAroundTheHeadOfMainAreNoConflict(t *testing.T) {
+	_, files := moved(t, texts{"main.go": strings.Replace(flatMain, "func main() {\n", "var version = 1\n\nfunc main() {\n\tprint(version)\n", 1)})
+	wantTexts(t, files, siteFolder+"main.go", "var version = 1\n\n// Main runs.\nfunc Main(files any) {\n\t_ = files\n\tprint(version)\n")
+}
+
 func TestOldNamesFitWhatTheDeveloperHasDeclared(t *testing.T) {
 	withoutOwnerOf := strings.Replace(flatFeature, "func ownerOf(user string) string {\n\treturn user\n}\n\n", "", 1)
 	_, files := moved(t, texts{"feature.go": withoutOwnerOf, "company.go": "package main\n\nfunc ownerOf() {}\n\nfunc (a *app) contextOfUser() {}\n"})
@@ -162,12 +167,13 @@ func TestMoveWarnsOfWhatNoCompilerReports(t *testing.T) {
 func TestMoveNamesWhatIsInItsWayAndChangesNothing(t *testing.T) {
 	embeds := func(name string) string { return "package main\n\n//go:embed " + name + "\nvar x string\n" }
 	for want, own := range map[string]texts{
-		"App, in apps.go\n  Main, in apps.go\n": {"apps.go": "package main\n\ntype App struct{}\n\nvar Main, Other int\n"},
-		"that folder exists":                    {siteFolder + "own.go": "package site\n"},
-		"local.go is a link or is not in Git":   {"local.go": "package main\n", ".gitignore": "local.go\n"},
-		`assets.ReadFile("assets/logo.png")`:    {"pdf.go": embeds("assets/*.png"), "assets/logo.png": plain},
-		"README.md, which stays":                {"help.go": embeds("README.md")},
-		"dist/a.js, which is a link or is not":  {"web.go": embeds("dist"), "dist/a.js": plain, ".gitignore": "dist\n"},
+		"App, in apps.go\n  Main, in apps.go\n":                           {"apps.go": "package main\n\ntype App struct{}\n\nvar Main, Other int\n"},
+		"that folder exists":                                              {siteFolder + "own.go": "package site\n"},
+		"local.go is a link or is not in Git":                             {"local.go": "package main\n", ".gitignore": "local.go\n"},
+		`assets.ReadFile("assets/logo.png")`:                              {"pdf.go": embeds("assets/*.png"), "assets/logo.png": plain},
+		"ignore these files in their new places:\n  internal/site/app.go": {".gitignore": "site\n"},
+		"README.md, which stays":                                          {"help.go": embeds("README.md")},
+		"dist/a.js, which is a link or is not":                            {"web.go": embeds("dist"), "dist/a.js": plain, ".gitignore": "dist\n"},
 	} {
 		t.Run(want, func(t *testing.T) {
 			newProject(t, flatStarter(), own).changesNothing(starterWithFolders(), "", "FAILED: nothing has changed", want)

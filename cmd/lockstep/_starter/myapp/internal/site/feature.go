@@ -12,8 +12,6 @@ import (
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
-
-	"example.com/myapp/internal/value"
 )
 
 // Feature is all that a part of the product adds to the application. Each field is optional. The list of features is in main.go.
@@ -51,25 +49,4 @@ func OwnerOf(ctx context.Context) string {
 // IsOwner allows the user whose id is owner, and denies all others.
 func IsOwner(ctx context.Context, owner string) error {
 	return actors.AllowIf(IsSignedIn(ctx) && owner == OwnerOf(ctx))
-}
-
-// These scopes say to whom the rows of a table belong.
-var (
-	PerOwner    = table.Scope[string]{Column: "owner", Of: func(r *http.Request) string { return OwnerOf(r.Context()) }, Locale: value.Locale}
-	SharedByAll = table.Scope[string]{Locale: value.Locale}
-)
-
-// AsOwner turns a right of the user into that for the rows of an owner, who must be this user.
-func AsOwner(may func(context.Context) error) func(context.Context, string) error {
-	return func(ctx context.Context, owner string) error {
-		if err := may(ctx); err != nil {
-			return err
-		}
-		return IsOwner(ctx, owner)
-	}
-}
-
-// InAnyScope turns a right of the user into that for rows which are SharedByAll. It does not ask whose rows they are.
-func InAnyScope(may func(context.Context) error) func(context.Context, string) error {
-	return func(ctx context.Context, _ string) error { return may(ctx) }
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"os"
 	_ "time/tzdata" // time zones, for servers and images that have none
@@ -15,18 +14,6 @@ import (
 )
 
 const appName = "myapp"
-
-// embeddedFiles has the folders assets and migrations.
-type embeddedFiles interface {
-	fs.ReadFileFS
-	fs.ReadDirFS
-}
-
-// Main sets these, so the initial value of another variable cannot use them.
-var (
-	assets, migrations embeddedFiles
-	featuresOfMain     []Feature
-)
 
 // Main runs the program. Package main has its files and features, so that a new one does not compile this package again.
 func Main(files embeddedFiles, features []Feature) {
