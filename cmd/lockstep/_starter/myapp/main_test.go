@@ -1,6 +1,7 @@
 package main
 
 import (
+	"net/http"
 	"testing"
 
 	"example.com/myapp/internal/site"
@@ -8,13 +9,15 @@ import (
 )
 
 // This test also fails if two features have registered the same name, or if a tab has no page to stand on.
-func TestFeaturesOpenTogetherAndLeadStrangersToTheSignIn(t *testing.T) {
+func TestFeaturesOpenTogetherAndTheMenuLeadsToPages(t *testing.T) {
 	t.Parallel()
 	app := site.ForTest(features...)
 	app.HasAllFeatures = true
 	s := sitetest.Open(t, app)
-	for _, link := range s.Admin("ada").Load("/change-password").Find("#menu a") {
-		path := link.Attr("href")
-		sitetest.Want(t, "a stranger's page for "+path, s.Get(s.Visitor(), path).Request.URL.Path, "/sign-in")
+	ada := s.Admin("ada")
+	for _, link := range ada.Load("/change-password").Find(`#menu a[href^="/"]`) {
+		if path := link.Attr("href"); s.Get(ada, path).StatusCode == http.StatusNotFound {
+			t.Errorf("the menu leads to %s, which no route serves", path)
+		}
 	}
 }

@@ -39,7 +39,8 @@ type loop struct {
 	text   string            // the digest of the text with which app was started
 	assets assets            // of the newest version that compiles
 
-	isBehind bool // a file has changed during the last build without canceling it, and no event is left to report that
+	hasProblem bool // the terminal last said that the folder does not compile
+	isBehind   bool // a file has changed during the last build without canceling it, and no event is left to report that
 }
 
 // snapshot is the application's folder at one moment.
@@ -104,8 +105,13 @@ func (l *loop) update(ctx context.Context) {
 	if p := s.problem; p != nil {
 		l.say("%s\n%s", strings.ToLower(p.Title), p.Message)
 		l.board.compiled(p)
+		l.hasProblem = true
 		return
 	}
+	if l.hasProblem && l.binary == previous {
+		l.say("the mistake is corrected")
+	}
+	l.hasProblem = false
 	l.assets = assets{Styles: digestOf(s.files, ".css"), Scripts: digestOf(s.files, ".js")}
 	if l.binary == previous && s.text == l.text && l.app != nil {
 		l.templates.adoptLines()

@@ -32,7 +32,7 @@ func TestResourceWhoseCodeWasDeletedIsGeneratedAgainOnItsTable(t *testing.T) {
 
 func TestStoredDataThatTheNewCodeLeavesOutIsNamed(t *testing.T) {
 	f, _ := folderWithoutCodeOfInvoices(t)
-	out := f.generate("--team --page invoices subject:string customer:references state:enum:open")
+	out := f.generate("--team --page invoices subject:string customer:references state:enum:open,paid")
 	if !strings.Contains(out, "nor changes: invoice_lines, invoices.pdf, invoices.due\n") {
 		t.Errorf("the output is:\n%s", out)
 	}
