@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -53,12 +54,28 @@ func (r *resource) notesOnStored(m migrations) []string {
 	if len(unused) > 0 {
 		notes = append(notes, "The new code neither shows nor changes: "+strings.Join(unused, ", "))
 	}
+	if lines := r.missingIndexes(m.names); len(lines) > 0 {
+		notes = append(notes, "Its lists sort and filter many rows quickly only with these indexes. Add them in "+m.nextFile(r.Many+"_indexes", true)+":",
+			"", "-- +goose Up", strings.Join(lines, "\n"), "")
+	}
 	return notes
+}
+
+// missingIndexes returns the statements for the indexes that a new table would get, and that the stored one lacks or has in another form.
+func (r *resource) missingIndexes(stored relations) []string {
+	var lines []string
+	wanted := relationsOf([]file{{"migrations/", r.migration()}})
+	for _, index := range slices.Sorted(maps.Keys(wanted)) {
+		if source := wanted[index].source; strings.Contains(source, "CREATE INDEX") && source != stored[index].source {
+			lines = append(lines, textIf(stored[index].kind != "", "DROP INDEX IF EXISTS "+index+";\n")+source)
+		}
+	}
+	return lines
 }
 
 func (r *resource) errorOfStored(table, difference string) error {
 	return fmt.Errorf("a migration already creates the table %s, which %s: choose another name, "+
-		"or, to write the code of %s again, repeat its flags and fields", table, difference, r.Many)
+		"or, to write the code of %s again, repeat its first command, and then add later fields by hand", table, difference, r.Many)
 }
 
 // differenceFrom completes a sentence about a stored table if code for the wanted columns cannot use it. Otherwise it returns "".
@@ -66,11 +83,11 @@ func (cs columns) differenceFrom(wanted columns) string {
 	var lacking, further []string
 	for _, c := range wanted {
 		isSame := func(other column) bool {
-			return other.name == c.name && other.sqlType == c.sqlType && other.refersTo == c.refersTo && other.unit == c.unit &&
-				other.isNullable == c.isNullable
+			return other.name == c.name && other.sqlType == c.sqlType && other.refersTo == c.refersTo && other.isNullable == c.isNullable &&
+				(other.unit == c.unit || other.unit == "") // a column that was added by hand names no unit
 		}
 		if !slices.ContainsFunc(cs, isSame) {
-			lacking = append(lacking, c.name)
+			lacking = append(lacking, strconv.Quote(c.name+" "+c.sqlType+textIf(!c.isNullable, " NOT NULL")+textIf(c.refersTo != "", " REFERENCES "+c.refersTo)))
 		}
 	}
 	for _, c := range cs {
@@ -81,7 +98,7 @@ func (cs columns) differenceFrom(wanted columns) string {
 	}
 	switch {
 	case len(lacking) > 0:
-		return "lacks " + strings.Join(lacking, ", ") + " in the form that this command needs"
+		return "has no column that fits " + strings.Join(lacking, ", ")
 	case len(further) > 0:
 		return "also has the columns " + strings.Join(further, ", ")
 	}

@@ -22,7 +22,7 @@ func folderWithoutCodeOfInvoices(t *testing.T) (f folder, before map[string]stri
 
 func TestResourceWhoseCodeWasDeletedIsGeneratedAgainOnItsTable(t *testing.T) {
 	f, before := folderWithoutCodeOfInvoices(t)
-	if out := f.generate(invoicesAgain); !strings.Contains(out, "no new migration") {
+	if out := f.generate(invoicesAgain); !strings.Contains(out, "no new migration") || strings.Contains(out, "INDEX") {
 		t.Errorf("the output is:\n%s", out)
 	}
 	if !maps.Equal(before, f.files()) {
@@ -38,20 +38,36 @@ func TestStoredDataThatTheNewCodeLeavesOutIsNamed(t *testing.T) {
 	}
 }
 
+func TestIndexesOfAnEarlierReleaseAreReplacedByThePrintedMigration(t *testing.T) {
+	f := newFolder(t)
+	f.write("migrations/003_things.sql", "CREATE TABLE things (id text PRIMARY KEY, created bigint NOT NULL, name text NOT NULL);\n"+
+		"CREATE INDEX things_by_name ON things (lower(name), id);\nALTER TABLE things ADD COLUMN fee bigint NOT NULL DEFAULT 0;\n")
+	const line = "--shared things name:string fee:money"
+	_, migration, _ := strings.Cut(f.generate(line), "-- +goose Up\n")
+	if !strings.Contains(migration, "DROP INDEX IF EXISTS things_by_name;\n") {
+		t.Errorf("the migration is:\n%s", migration)
+	}
+	f.write("migrations/004_things_indexes.sql", migration)
+	f.remove("features/things")
+	if out := f.generate(line); strings.Contains(out, "INDEX") {
+		t.Errorf("the output is:\n%s", out)
+	}
+}
+
 func TestCodeThatDoesNotFitTheTableIsRefused(t *testing.T) {
 	f, _ := folderWithoutCodeOfInvoices(t)
 	before := f.files()
 	for line, want := range map[string]string{
 		"--shared invoices subject:string":                                                "also has the columns team_id",
-		"--team invoices subject:string due:date":                                         "lacks due in",
+		"--team invoices subject:string due:date":                                         `fits "due `,
 		"--team invoices subject:string customer:references:unique state:string":          "lacks the index invoices_unique_customer_id",
 		"--shared users name:string email:email admin:bool":                               "already creates the table users: choose",
 		"--team invoice_lines invoice:references position:int price:money":                "already creates the table invoice_lines: choose",
-		"invoices subject:string":                                                         "lacks owner in",
-		"--team invoices subject:int":                                                     "lacks subject in",
+		"invoices subject:string":                                                         `fits "owner `,
+		"--team invoices subject:int":                                                     `fits "subject `,
 		"--team invoices subject:string":                                                  "also has the columns customer_id",
-		"--team invoices subject:string customer:references state:string a:int":           "lacks a in",
-		"--team invoices subject:string customer:references state:string lines.price:int": "invoice_lines, which lacks price in",
+		"--team invoices subject:string customer:references state:string a:int":           `fits "a `,
+		"--team invoices subject:string customer:references state:string lines.price:int": `invoice_lines, which has no column that fits "price `,
 		"--team invoices subject:string customer:references state:string parts.price:int": "none creates invoice_parts",
 	} {
 		err := Run(f.path, os.DirFS("../../_starter"), strings.Fields(line), io.Discard)

@@ -123,10 +123,12 @@ func (pl planner) checkNewNames() error {
 func (pl planner) planFile(ctx context.Context, source string) (change, error) {
 	c := change{source: source, name: pl.placeOf(source), versions: versions{old: pl.old[source], next: pl.next[source]}}
 	isSame := (c.old == nil) == (c.next == nil) && bytes.Equal(c.old, c.next)
-	isMissing := !pl.app.has(c.name)
+	isMissing, isDropped := !pl.app.has(c.name), pl.isOfDroppedExample(source)
 	switch {
-	case pl.isOfDroppedExample(source):
-		return c.skip("you do not have this example"), nil
+	case isDropped && isSame:
+		return c, nil
+	case isDropped:
+		return c.skip("you have deleted, moved or replaced this example"), nil
 	case isMissing && isSame:
 		return c.skip("you have deleted it"), nil
 	case isMissing && c.next == nil:

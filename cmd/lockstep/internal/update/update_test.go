@@ -172,7 +172,7 @@ func TestEachFileGetsTheChangesOfBothSides(t *testing.T) {
 			old:  texts{"chat.go": plain, "ui/a": plain, "a_test.go": plain},
 			own:  texts{"chat.go": "", "ui/a": "", "a_test.go": ""},
 			next: texts{"chat.go": plain, "assets/chatroom.js": plain, "ui/b": plain, "b_test.go": plain, "new/c": plain},
-			want: texts{"chat.go": "", "assets/chatroom.js": "", "ui/b": "", "b_test.go": "", "new/c": plain}, output: "skipped   chat.go",
+			want: texts{"chat.go": "", "assets/chatroom.js": "", "ui/b": "", "b_test.go": "", "new/c": plain}, output: "skipped   assets/chatroom.js",
 		},
 		"example with one file left": {
 			old:  texts{"chat.go": plain, "chat.js": plain},
@@ -410,5 +410,8 @@ func TestGeneratedCodeWithTheNameOfAnExampleIsNotTouched(t *testing.T) {
 	}
 	p.commit()
 	today.Revision++
+	for name, content := range today.Files {
+		today.Files[name] = append(content, '\n')
+	}
 	p.update(today, "--dry-run", skips...)
 }
