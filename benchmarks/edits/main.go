@@ -17,7 +17,7 @@ import (
 var (
 	cases = flag.String("cases", "0.6/2,0.6/12,today/2,today/40,site/12",
 		"what is edited, and the number of resources: 0.6 and today edit a resource, and site edits today's internal/site")
-	edits  = flag.Int("edits", 3, "the number of edits in each case")
+	edits  = flag.Int("edits", 7, "the number of edits in each case")
 	folder = flag.String("apps", "", "keep the applications in this `folder`, or measure those that are there")
 	quick  = flag.Bool("quick", false, "only show that it runs")
 )
@@ -64,16 +64,29 @@ func run(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
 
+	var editors []*editor
+	for _, s := range scenarios {
+		e, startErr := s.start(ctx, cmp.Or(*folder, scratch), scratch)
+		if startErr != nil {
+			return fmt.Errorf("%s: %w", s.name, startErr)
+		}
+		defer func() { err = errors.Join(err, e.close()) }()
+		editors = append(editors, e)
+	}
+	for range *edits { // the cases take turns, because the speed of a machine drifts
+		for _, e := range editors {
+			if err := e.edit(ctx); err != nil {
+				return fmt.Errorf("%s: %w", e.name, err)
+			}
+		}
+	}
+
 	fmt.Println("| case | edited file | CPU seconds, median | of each edit | seconds, median |")
 	fmt.Println("|---|---|--:|--:|--:|")
 	medians := map[string]time.Duration{}
-	for _, s := range scenarios {
-		processor, elapsed, err := s.measure(ctx, cmp.Or(*folder, scratch), scratch)
-		if err != nil {
-			return fmt.Errorf("%s: %w", s.name, err)
-		}
-		medians[s.name] = median(processor)
-		fmt.Printf("| %s | %s | %s | %s | %s |\n", s.name, s.file, seconds(median(processor)), seconds(processor...), seconds(median(elapsed)))
+	for _, e := range editors {
+		medians[e.name] = median(e.processor)
+		fmt.Printf("| %s | %s | %s | %s | %s |\n", e.name, e.file, seconds(median(e.processor)), seconds(e.processor...), seconds(median(e.elapsed)))
 	}
 	printRatios(medians)
 	return nil

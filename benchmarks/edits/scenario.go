@@ -26,16 +26,15 @@ var nouns = strings.Fields(`customer invoice  supplier purchase  client quote  v
 // scenario is an application, and the file that is edited in it.
 type scenario struct {
 	name      string // as in the flag -cases
-	version   string
 	commit    string // "" for this checkout
 	resources int
 	file      string
 }
 
 var kinds = map[string]scenario{
-	"0.6":   {version: "0.6", commit: releasetest.Release06, file: "invoices.go"},
-	"today": {version: "today", file: "features/invoices/invoices.go"},
-	"site":  {version: "today", file: "internal/site/session.go"},
+	"0.6":   {commit: releasetest.Release06, file: "invoices.go"},
+	"today": {file: "features/invoices/invoices.go"},
+	"site":  {file: "internal/site/session.go"},
 }
 
 func parseScenarios(list string) ([]scenario, error) {
@@ -53,45 +52,53 @@ func parseScenarios(list string) ([]scenario, error) {
 	return scenarios, nil
 }
 
-// measure returns the processor time and the elapsed time of each edit. The application is in a folder in apps, and ends unchanged.
-func (s scenario) measure(ctx context.Context, apps, scratch string) (processor, elapsed []time.Duration, err error) {
-	folder := filepath.Join(apps, fmt.Sprintf("%s-%d", s.version, s.resources))
+// start returns when the scenario's application runs under "lockstep dev". The caller closes the result.
+func (s scenario) start(ctx context.Context, apps, scratch string) (*editor, error) {
+	folder := filepath.Join(apps, strings.ReplaceAll(s.name, "/", "-"))
 	if err := s.generate(ctx, folder); err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	file := filepath.Join(folder, s.file)
-	content, err := os.ReadFile(file)
+	e := &editor{scenario: s, path: filepath.Join(folder, s.file)}
+	content, err := os.ReadFile(e.path)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	original, _, _ := strings.Cut(string(content), editStart) // a killed run leaves its edit
-	defer func() { err = errors.Join(err, os.WriteFile(file, []byte(original), 0o600)) }()
+	e.original, _, _ = strings.Cut(string(content), editStart) // a killed run leaves its edit
+	e.dev, err = startDev(ctx, folder, filepath.Join(scratch, rand.Text()+".db"))
+	return e, err
+}
 
-	d, err := startDev(ctx, folder, filepath.Join(scratch, rand.Text()+".db"))
+// editor has a running application, and the times of its edits.
+type editor struct {
+	scenario
+	dev            *dev
+	path, original string // of the edited file
+
+	processor, elapsed []time.Duration
+}
+
+// edit saves one edit, and waits for the new program.
+func (e *editor) edit(ctx context.Context) error {
+	before, err := e.dev.processorTime()
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	defer d.stop()
-	for range *edits {
-		before, err := d.processorTime()
-		if err != nil {
-			return nil, nil, err
-		}
-		word, saved := rand.Text(), time.Now()
-		if err := os.WriteFile(file, fmt.Appendf(nil, "%s%s%q) }\n", original, editStart, word), 0o600); err != nil {
-			return nil, nil, err
-		}
-		if err := d.awaitProgram(ctx, word); err != nil {
-			return nil, nil, err
-		}
-		elapsed = append(elapsed, time.Since(saved))
-		after, err := d.processorTime()
-		if err != nil {
-			return nil, nil, err
-		}
-		processor = append(processor, after-before)
+	word, saved := rand.Text(), time.Now()
+	if err := os.WriteFile(e.path, fmt.Appendf(nil, "%s%s%q) }\n", e.original, editStart, word), 0o600); err != nil {
+		return err
 	}
-	return processor, elapsed, nil
+	if err := e.dev.awaitProgram(ctx, word); err != nil {
+		return err
+	}
+	e.elapsed = append(e.elapsed, time.Since(saved))
+	after, err := e.dev.processorTime()
+	e.processor = append(e.processor, after-before)
+	return err
+}
+
+func (e *editor) close() error {
+	e.dev.stop()
+	return os.WriteFile(e.path, []byte(e.original), 0o600)
 }
 
 // generate creates the application, unless its folder exists. It leaves no incomplete one, which the next run would measure.
