@@ -131,6 +131,7 @@ bench-peers: ## fan-out, memory and storms side by side with centrifuge and Data
 	go -C benchmarks run ./office $(filter -quick,$(ARGS))
 	go -C benchmarks run ./teams $(filter -quick,$(ARGS))
 	go -C benchmarks run ./edits $(filter -quick,$(ARGS))
+	go -C benchmarks run ./imports $(filter -quick,$(ARGS))
 
 FUZZTIME ?= 10s
 # Where the time ends at a bad moment the go command takes its own deadline for a failure, without an input: once more, then.

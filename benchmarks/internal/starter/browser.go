@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"compress/flate"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/cookiejar"
 	"regexp"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/coder/websocket"
 	"github.com/coder/websocket/wsjson"
@@ -23,6 +26,27 @@ var scopeAttributes = regexp.MustCompile(`data-ls-scope="([^"]+)"(?:[^>]* data-l
 type Browser struct {
 	Site   string       // a URL
 	Client *http.Client // has the cookies
+}
+
+// Register creates an account with the application's forms, and returns a browser that is signed in.
+func (a *Application) Register(ctx context.Context, email string) (Browser, error) {
+	jar, err := cookiejar.New(nil)
+	if err != nil {
+		return Browser{}, err
+	}
+	b := Browser{Site: a.Site, Client: &http.Client{Jar: jar}}
+	if err := b.Post(ctx, "/register", fmt.Sprintf(`{"email": %q}`, email)); err != nil {
+		return Browser{}, err
+	}
+	select {
+	case link := <-a.Links:
+		if _, err := b.Get(ctx, link); err != nil {
+			return Browser{}, err
+		}
+	case <-time.After(Patience):
+		return Browser{}, errors.New("the application has printed no e-mail")
+	}
+	return b, b.Post(ctx, "/password", fmt.Sprintf(`{"email": %q, "name": "Ada", "password": "correct horse battery"}`, email))
 }
 
 // Get returns the body of a successful response to a request without cookies.
