@@ -124,13 +124,13 @@ func (e *Engine) Rules() []actors.Rule {
 	return rules
 }
 
-// Jobs returns the jobs csv_import, find_unused_files, delete_unused_files and purge_rows, for runtime.Config.Jobs. The second runs once
-// an hour, and also deletes old imports, and the deleted rows that have expired.
+// Jobs returns the jobs find_unused_files, delete_unused_files, purge_rows, import_rows and csv_import, for runtime.Config.Jobs. The first
+// runs once an hour, and also deletes old imports, and the deleted rows that have expired.
 func (e *Engine) Jobs() []actors.JobExecutor {
 	findUnused := func(ctx context.Context, _ actors.JobCall[actors.None]) error {
 		return errors.Join(rows.ForgetExpired(ctx, e.cfg.DB, e.host), e.files.DeleteAllUnused(ctx), e.imports.DeleteExpired(ctx))
 	}
-	return []actors.JobExecutor{e.imports.Job(), e.host.sweep.By(findUnused), e.files.Job(), e.purges.Job()}
+	return append([]actors.JobExecutor{e.host.sweep.By(findUnused), e.files.Job(), e.purges.Job()}, e.imports.Jobs()...)
 }
 
 // Attach gives the engine its runtime. Call it before that runs, and before any request is served.

@@ -15,8 +15,9 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-// Import adds the rows of a CSV file to a table. It decodes and validates each as a form does, shows the user the result, and then stores
-// the rows with [Rows.Insert] in a job, which sees the rows that the user sees. [NewImport] makes one. Put it into Config.Imports, and serve it with [Engine.MountImport].
+// Import stores the rows of a CSV file in a table. It decodes and validates each as a form does, and shows the user the result. A job, which
+// sees the rows that the user sees, then stores them as [Rows.Insert] and [Rows.Update] do. [NewImport] makes one. Put it into
+// Config.Imports, and serve it with [Engine.MountImport].
 type Import interface {
 	// Under says that a parameter of the list's path, if it has one, is the id for the reference with a name in JSON. Rows with nothing
 	// in that column then get this id. It returns the import. Call it where the import is defined.
@@ -26,14 +27,35 @@ type Import interface {
 }
 
 // NewImport defines an import. Its name is like that of a live query, and is stored with each uploaded file. Its pages show the label as
-// the name of the list. The function may decides who can import into a scope, and is asked again before each batch of rows.
+// the name of the list. The function may decides who can add rows to a scope, and is asked again before each batch of rows. Without
+// [MayUpdate] and [MayUndo], an import only adds rows.
 //
 //go:noinline
-func NewImport[T any, S ~string](name, label string, t *Table[T, S], may func(ctx context.Context, scope S) error) Import {
-	return newImport(name, label, t.table, ruleWithoutType(may), func(texts url.Values, o web.DecodeOptions) (any, []actors.Problem, error) {
+func NewImport[T any, S ~string](name, label string, t *Table[T, S], may func(ctx context.Context, scope S) error, more ...ImportRight[S]) Import {
+	imp := newImport(name, label, t.table, ruleWithoutType(may), func(texts url.Values, o web.DecodeOptions) (any, []actors.Problem, error) {
 		row, problems, err := web.Decode[T](texts, o)
 		return &row, problems, err
 	})
+	for _, r := range more {
+		imp.list().Rights[r.right] = r.may
+	}
+	return imp
+}
+
+// ImportRight lets some of the users who may import do more than add rows.
+type ImportRight[S ~string] struct {
+	right csvimport.Right
+	may   scopeRule
+}
+
+// MayUpdate decides who can let an import change stored rows, which it finds by a unique field. Give it the rule of the table's edit form.
+func MayUpdate[S ~string](may func(ctx context.Context, scope S) error) ImportRight[S] {
+	return ImportRight[S]{csvimport.MayUpdate, ruleWithoutType(may)}
+}
+
+// MayUndo decides who can take their own import back, which deletes the rows that it has added. Give it the rule for deleting rows.
+func MayUndo[S ~string](may func(ctx context.Context, scope S) error) ImportRight[S] {
+	return ImportRight[S]{csvimport.MayUndo, ruleWithoutType(may)}
 }
 
 func newImport(name, label string, t *untypedTable, may scopeRule, decode rows.Decode) Import {
@@ -41,10 +63,11 @@ func newImport(name, label string, t *untypedTable, may scopeRule, decode rows.D
 		panic(fmt.Sprintf("table: the import %s needs a function that decides who may import", name))
 	}
 	query := livequery.New("csv_import_of_"+name, csvimport.ReadView)
-	follow(query, reads{"csv_imports": "", "csv_import_problems": ""}, t.scope)
-	query.Key("csv_imports", "user_id").Key("csv_import_problems", "import_id")
+	follow(query, reads{"csv_imports": ""}, t.scope)
+	query.Key("csv_imports", "user_id")
 	return listImport{importpage.NewList(importpage.List{
 		Name: name, Label: label, Query: query, May: may, ScopeOf: t.scopeOf,
+		Rights:     map[csvimport.Right]func(context.Context, string) error{},
 		Rows:       func(scope string) *rows.Importer { return t.In(scope).Importer(decode) },
 		RowsOfUser: func(ctx context.Context, scope string) *rows.Importer { return t.ofUser(ctx, scope).Importer(decode) },
 	})}
@@ -70,7 +93,7 @@ type Router interface {
 	Handle(pattern string, handler http.Handler)
 }
 
-// MountImport serves the pages of an import at PATH/import, PATH/import/{csvImport} and PATH/import/{csvImport}/errors.csv. The path is
+// MountImport serves the pages of an import at PATH/import and PATH/import/{csvImport}, and its downloads below the second. The path is
 // that of a list, and can have parameters. Call it for each route that shows the list, behind the same middleware. It panics if
 // Config.Imports lacks the import, or if Config.Files is nil.
 //
@@ -107,6 +130,15 @@ func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *r
 		return nil, nil, err
 	}
 	return ctx, list.RowsOfUser(ctx, ref.Scope), nil
+}
+
+// Allows implements csvimport.Host.
+func (h *host) Allows(ctx context.Context, ref csvimport.Ref, right csvimport.Right) (bool, error) {
+	err := h.cfg.importNamed(ref.Resource).Allow(ctx, ref.Scope, right)
+	if isRefusal(err) {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 // isRefusal reports whether the error of a rule is its decision, and no failure.

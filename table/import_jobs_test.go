@@ -30,7 +30,7 @@ func (s site) nextStep(page *webtest.Page) csvimport.Step {
 func (s site) runImport(page *webtest.Page) {
 	s.t.Helper()
 	for csvimport.State(s.stateOf(page)).IsRunning() {
-		must(s.t, s.perform("csv_import", s.nextStep(page), 1))
+		must(s.t, s.perform("import_rows", s.nextStep(page), 1))
 	}
 }
 
@@ -60,10 +60,10 @@ func TestRepeatedJobsAndARestartStoreEachRowOnce(t *testing.T) {
 			var jobs sync.WaitGroup
 			failures := make([]error, 3)
 			for i := range failures {
-				jobs.Go(func() { failures[i] = s.perform("csv_import", step, 1) })
+				jobs.Go(func() { failures[i] = s.perform("import_rows", step, 1) })
 			}
 			jobs.Wait()
-			must(t, errors.Join(append(failures, s.perform("csv_import", step, 1))...))
+			must(t, errors.Join(append(failures, s.perform("import_rows", step, 1))...))
 		})
 		s := defineShop(shop.database, nil).serve(t) // with an empty file store
 		s.waitForCount("csv_imports WHERE state = 'done'", 1)
@@ -102,7 +102,7 @@ func TestStoppedImportGivesItsReasonOnThePageAndInTheLog(t *testing.T) {
 			want(t, line, strings.Count(logged.String(), line), 1)
 		}
 		failing := s.confirmedCSV(s.ben, acme+"/categories", "Name\nMill")
-		must(t, s.perform("csv_import", s.nextStep(failing), 13))
+		must(t, s.perform("import_rows", s.nextStep(failing), 13))
 		wantReason(failing, "The server has failed repeatedly.", "a batch has failed too often")
 
 		refused := s.confirmedCSV(s.ben, acme+"/categories", "Name\nFarm")
@@ -132,7 +132,7 @@ func TestImportTellsARefusalOfItsRuleFromAFailure(t *testing.T) {
 			for _, source := range []*error{&ofRule, &ofAsUser} {
 				page := s.confirmedCSV(s.ada, acme+"/categories", "Name\nTea")
 				*source = answer
-				err := s.perform("csv_import", s.nextStep(page), 1)
+				err := s.perform("import_rows", s.nextStep(page), 1)
 				*source = nil
 				want(t, fmt.Sprint(answer, ": state"), s.stateOf(page), state)
 				want(t, fmt.Sprint(answer, ": the job is tried again"), err != nil, state == "storing")

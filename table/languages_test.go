@@ -78,7 +78,7 @@ func (s site) tourImport() map[string]string {
 
 	page = see("repeated", upload(file))
 	page.Form("#import form").Fill("dates", "day").Fill("numbers", ",").Press("#import-check")
-	must(s.t, s.perform("csv_import", s.nextStep(page), 13))
+	must(s.t, s.perform("import_rows", s.nextStep(page), 13))
 	see("stopped", s.ada.Load(page.URL()))
 	see("recent", s.ada.Load(list+"/import"))
 	read["export"] = strings.ReplaceAll(s.download(s.ada, list+".csv"), ";draft;", ";;") // an export has the stored value of an enum

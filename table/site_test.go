@@ -57,6 +57,7 @@ type program struct {
 
 	may    func(context.Context, teamID) error // is the rule of all lists and imports
 	asUser func(context.Context, string) (context.Context, error)
+	denied string // "update" or "undo"
 	folder string
 
 	isIdle  bool // its runtime does not run, so only site.perform runs jobs
@@ -179,11 +180,16 @@ func (s site) handler(p *program) http.Handler {
 
 func (p *program) ask(ctx context.Context, team teamID) error { return p.may(ctx, team) }
 
+// askFor returns the rule of a further right of an import.
+func (p *program) askFor(right string) func(context.Context, teamID) error {
+	return func(context.Context, teamID) error { return actors.AllowIf(p.denied != right) }
+}
+
 func addList[T any](p *program, name string, of *table.Table[T, teamID]) {
 	list, one := table.NewList(name, of, of.List), table.NewOne("one_of_"+name, of)
 	showPage := views.Component1("page", list, func(page table.Page[T]) templ.Component { return jsonOf(page.Rows) })
 	showRow := views.Component1("row", one, func(row T) templ.Component { return jsonOf(row) })
-	imp := table.NewImport(name, "Records", of, p.ask)
+	imp := table.NewImport(name, "Records", of, p.ask, table.MayUpdate(p.askFor("update")), table.MayUndo(p.askFor("undo")))
 	p.types, p.rules, p.imports[name] = append(p.types, list, one), append(p.rules, list.Readers(p.ask), one.Readers(p.ask)), imp
 
 	p.routes = append(p.routes, func(s site, router table.Router) {

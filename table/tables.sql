@@ -39,6 +39,15 @@ CREATE TABLE IF NOT EXISTS csv_import_keys (
 	PRIMARY KEY (import_id, digest, target)
 );
 
+-- The bytes of the file, what the check has planned, and what the user can download or take back.
+CREATE TABLE IF NOT EXISTS csv_import_parts (
+	import_id text NOT NULL REFERENCES csv_imports ON DELETE CASCADE,
+	kind      text NOT NULL,
+	position  integer NOT NULL,
+	content   bytea NOT NULL,
+	PRIMARY KEY (import_id, kind, position)
+);
+
 CREATE TABLE IF NOT EXISTS csv_import_problems (
 	import_id text NOT NULL REFERENCES csv_imports ON DELETE CASCADE,
 	line      integer NOT NULL,

@@ -1,12 +1,10 @@
 // Package csvfile reads a CSV file as people save it, and writes one as their spreadsheets expect it.
 //
-// [Open] finds the encoding, the separator and the head, and leaves out a title above the head and empty rows. It knows nothing of what
-// the cells mean. Its memory does not grow with the file. A [Dialect] writes rows.
+// [Open] guesses the encoding, the separator, the head and the totals. It says which of these guesses the file does not prove, and takes a
+// [Choice] in place of each. It knows nothing of what the cells mean. Its memory does not grow with the file. A [Dialect] writes rows.
 package csvfile
 
 import (
-	"bufio"
-	"encoding/csv"
 	"errors"
 	"io"
 	"iter"
@@ -17,10 +15,11 @@ import (
 	"golang.org/x/text/encoding"
 )
 
-// maxRowBytes keeps a quotation mark that is never closed from reading the rest of the file into memory.
-const maxRowBytes = 1 << 20
+// MaxColumns limits the cells of the head.
+const MaxColumns = 200
 
-var errLongRow = errors.New("the row is too long")
+// NoHead is the HeadRow of a file that has only records.
+const NoHead = -1
 
 // Row has the cells of one row. Its number is that in a spreadsheet, which does not count the line breaks in cells.
 type Row struct {
@@ -28,13 +27,47 @@ type Row struct {
 	Cells  []string `json:"cells"`
 }
 
-// Format says how a file was saved.
+// Format says how a file is read.
 type Format struct {
 	Encoding  string `json:"encoding"` // such as "UTF-8"
 	HasBOM    bool   `json:"has_bom"`
-	Separator rune   `json:"separator"` // OneColumn if the head has none
-	HeadRow   int    `json:"head_line"`
-	Titles    int    `json:"titles"` // the number of rows above the head that are not empty
+	Separator rune   `json:"separator"` // or OneColumn
+	HeadRow   int    `json:"head_line"` // or NoHead
+	Titles    int    `json:"titles"`    // the number of rows above the head that are not empty
+}
+
+// Choice replaces the guesses of Open. A zero field leaves the guess.
+type Choice struct {
+	Encoding  string
+	Separator rune
+	HeadRow   int
+}
+
+// Survey is what a user needs to check the guesses about a file. It is the same whether they have chosen or not.
+type Survey struct {
+	Spellings      []Spelling `json:"spellings,omitempty"` // none if the file has a mark
+	DoubtsEncoding bool       `json:"doubts_encoding,omitempty"`
+
+	Start      []Line `json:"start"` // the rows that can be the head
+	DoubtsHead bool   `json:"doubts_head,omitempty"`
+
+	End       []Line `json:"end"`                   // the last rows below the head
+	FooterRow int    `json:"footer_line,omitempty"` // the first of them that may be no record, or 0
+	Totals    []int  `json:"totals,omitempty"`      // the numbers of the rows above it that may be sums
+
+	UsualCells int `json:"usual_cells"` // the number that most rows have
+}
+
+// Line is the beginning of a row, as one text.
+type Line struct {
+	Number int    `json:"line"`
+	Text   string `json:"text"`
+}
+
+func lineOf(row Row) Line {
+	const maxBytes = 80
+	text := strings.Join(slices.DeleteFunc(slices.Clone(row.Cells), IsBlank), " · ")
+	return Line{row.Number, shorten(strings.Join(strings.FieldsFunc(shorten(text, 10*maxBytes), isInvisible), " "), maxBytes)}
 }
 
 // Heads are the names of columns that the caller expects. They help to find the head and the separator.
@@ -45,162 +78,91 @@ type Heads interface {
 // File is a file that Open has read to its end without a mistake.
 type File struct {
 	Format
-	Head  []string
-	Count int // of the rows below the head
-	Width int // the cells of the head, or more if most rows have that many
+	Survey
+	Head  []string // has empty cells if the file has none
+	Count int      // of the rows below the head
 
-	content       io.ReadSeeker
-	encoding      encoding.Encoding
-	isPadded      bool // a space follows each separator
-	hasBareQuotes bool // as in 5" disk
+	content  func() io.Reader
+	encoding encoding.Encoding
+	isPadded bool // a space follows each separator
 }
 
-// Open reads the whole content to find its format. The error is a *Refusal if the content is at fault.
-func Open(content io.ReadSeeker, expected Heads) (*File, error) {
+// Open reads the whole content, which a function returns from its start. The error is a *Refusal if the content is at fault. The file then
+// has what Open had found before.
+func Open(content func() io.Reader, expected Heads, chosen Choice) (*File, error) {
 	f := &File{content: content}
-	if err := f.findEncoding(); err != nil {
-		return nil, err
+	if err := f.findEncoding(chosen.Encoding); err != nil {
+		return f, err
 	}
-	if err := f.findHead(expected); err != nil {
-		return nil, err
+	if err := f.findHead(expected, chosen); err != nil {
+		return f, err
 	}
-	err := f.count()
-	if errors.Is(err, errRecount) {
-		err = f.count()
-	}
-	return f, err
+	return f, f.survey()
 }
 
-// Rows returns the rows below the head that are not empty. They can have more or fewer cells than the head.
+// Rows returns the rows below the head that are not empty. They can have more or fewer cells than the head. It ends after an error.
 func (f *File) Rows() iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
-		for row, err := range f.records() {
-			if err != nil {
-				yield(Row{}, explain(row.Number, err))
+		for row, err := range records(f.text(), f.Separator, f.isPadded) {
+			if _, isRefusal := errors.AsType[*Refusal](err); err != nil && (!isRefusal || row.Number >= f.HeadRow) { // a title can be any text
+				yield(Row{}, err)
 				return
 			}
-			if row.Number > f.HeadRow && filled(row.Cells) > 0 && !yield(row, nil) {
+			if row.Number > f.HeadRow && filled(row.Cells) > 0 && !isSeparatorLine(row) && !yield(row, nil) {
 				return
 			}
 		}
 	}
 }
 
-var errRecount = errors.New("the file has bare quotes, and must be counted again")
-
-// count reads the head and counts the rows. It first reads strictly, because a lenient reader joins all rows after an open quotation
-// mark. If the only mistakes are quotation marks inside of cells, it makes the reader lenient, and returns errRecount.
-func (f *File) count() error {
-	f.Count = 0
+// survey counts the rows and their cells, and looks for totals.
+func (f *File) survey() error {
+	var totals totalFinder
 	rowsByWidth := map[int]int{}
-	foundBareQuote := false
-	for row, err := range f.records() {
-		switch {
-		case errors.Is(err, csv.ErrBareQuote):
-			foundBareQuote = true
-		case err != nil:
-			return explain(row.Number, err)
-		case row.Number == f.HeadRow:
-			f.Head = row.Cells
-		case filled(row.Cells) > 0:
-			f.Count++
-			rowsByWidth[len(row.Cells)]++
-		}
-	}
-	f.Width = len(f.Head)
-	for width, rows := range rowsByWidth {
-		if 2*rows > f.Count {
-			f.Width = max(f.Width, width)
-		}
-	}
-	if foundBareQuote {
-		f.hasBareQuotes = true
-		return errRecount
-	}
-	return nil
-}
-
-// records returns the head and all rows after it. It continues after an error, which comes with the number of its row.
-func (f *File) records() iter.Seq2[Row, error] {
-	return func(yield func(Row, error) bool) {
-		text, err := f.textFromHead()
+	for row, err := range f.Rows() {
 		if err != nil {
-			yield(Row{}, err)
-			return
+			return err
 		}
-		limited := &rowLimit{text: text}
-		reader := csv.NewReader(limited)
-		reader.Comma, reader.FieldsPerRecord = f.Separator, -1
-		reader.LazyQuotes, reader.TrimLeadingSpace = f.hasBareQuotes, f.isPadded
-		breaksInCells := 0
-		for {
-			limited.read = 0
-			cells, err := reader.Read()
-			if errors.Is(err, io.EOF) {
-				return
-			}
-			line := 1
-			if mistake, ok := errors.AsType[*csv.ParseError](err); ok {
-				line = mistake.StartLine // the user needs a text editor to correct it
-			} else if len(cells) > 0 {
-				line, _ = reader.FieldPos(0)
-				line -= breaksInCells
-			}
-			for _, cell := range cells {
-				breaksInCells += strings.Count(cell, "\n")
-			}
-			if !yield(Row{Number: f.HeadRow - 1 + line, Cells: cells}, err) {
-				return
-			}
+		f.Count++
+		rowsByWidth[len(row.Cells)]++
+		totals.add(row)
+	}
+	for width, rows := range rowsByWidth {
+		if most := rowsByWidth[f.UsualCells]; rows > most || rows == most && width > f.UsualCells {
+			f.UsualCells = width
 		}
 	}
-}
-
-func (f *File) textFromHead() (io.Reader, error) {
-	text, err := f.text()
-	if err != nil {
-		return nil, err
+	if f.HeadRow == NoHead {
+		f.Head = make([]string, min(f.UsualCells, MaxColumns))
 	}
-	lines := bufio.NewReader(text)
-	for range f.HeadRow - 1 {
-		if _, err := lines.ReadString('\n'); err != nil {
-			return nil, err
-		}
+	for _, row := range totals.last {
+		f.End = append(f.End, lineOf(row))
 	}
-	return lines, nil
-}
-
-func explain(line int, err error) error {
-	switch {
-	case errors.Is(err, csv.ErrQuote):
-		return refuseAt(textOpenQuote, line)
-	case errors.Is(err, errLongRow):
-		return Refuse(textLongRow)
-	}
-	return err
-}
-
-// rowLimit fails if more than maxRowBytes are read before its count is reset.
-type rowLimit struct {
-	text io.Reader
-	read int
-}
-
-func (l *rowLimit) Read(buffer []byte) (int, error) {
-	if l.read > maxRowBytes {
-		return 0, errLongRow
-	}
-	n, err := l.text.Read(buffer)
-	l.read += n
-	return n, err
+	f.FooterRow, f.Totals = totals.finish()
+	return nil
 }
 
 // IsBlank reports whether a cell shows nothing.
 func IsBlank(cell string) bool {
-	return !strings.ContainsFunc(cell, func(r rune) bool { return unicode.IsGraphic(r) && !unicode.IsSpace(r) })
+	return !strings.ContainsFunc(cell, func(r rune) bool { return !isInvisible(r) })
 }
 
+func isInvisible(r rune) bool { return !unicode.IsGraphic(r) || unicode.IsSpace(r) }
+
 // filled returns the number of cells that are not blank.
-func filled(cells []string) int {
-	return len(slices.DeleteFunc(slices.Clone(cells), IsBlank))
+func filled(cells []string) (count int) {
+	for _, cell := range cells {
+		if !IsBlank(cell) {
+			count++
+		}
+	}
+	return count
+}
+
+// WithoutBlankEnd removes the empty cells with which a spreadsheet fills a row, but leaves a number of cells.
+func WithoutBlankEnd(cells []string, least int) []string {
+	for len(cells) > least && IsBlank(cells[len(cells)-1]) {
+		cells = cells[:len(cells)-1]
+	}
+	return cells
 }

@@ -2,10 +2,10 @@ package csvfile
 
 import (
 	"cmp"
-	"encoding/csv"
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 )
@@ -16,114 +16,138 @@ const OneColumn = '\x1F'
 // The head must be among the first rows, and within the first bytes.
 const (
 	sampleRows  = 50
-	sampleBytes = 256 << 10
+	sampleBytes = 2 * maxRowBytes
 )
 
+// Separators are those that Open tries.
+var Separators = []rune{',', ';', '\t', '|'}
+
 var (
-	separators = []rune{',', ';', '\t', '|'}
 	// separatorLine matches the first line with which some programs tell Excel their separator.
 	separatorLine = regexp.MustCompile(`(?i)^"?sep=([,;|\t])"?[,;\t]*\n`)
+	markup        = regexp.MustCompile(`(?i)^\s*<(?:\?xml|!doctype|html|table|head|meta)\b`)
 )
+
+func isSeparatorLine(row Row) bool {
+	return row.Number == 1 && separatorLine.MatchString(strings.Join(row.Cells, ",")+"\n")
+}
 
 // reading is the start of a file as one separator divides it.
 type reading struct {
 	separator rune
 	rows      []Row // that are not empty
-	head      int   // an index of rows
-	known     int   // the number of expected names in the head
+	named     int   // the index of the first row with the most expected names
+	known     int   // their number
+	full      int   // the index of the first row that has most of the cells
 }
 
 // findHead tries each separator. It takes the one that gives the most expected names, or else the most regular rows.
-func (f *File) findHead(expected Heads) error {
-	sample, err := f.sample()
+func (f *File) findHead(expected Heads, chosen Choice) error {
+	sample, err := io.ReadAll(io.LimitReader(f.text(), sampleBytes))
 	if err != nil {
 		return err
 	}
-	possible := separators
-	if found := separatorLine.FindStringSubmatch(sample); found != nil {
-		possible, sample = []rune(found[1]), "\n"+sample[len(found[0]):]
+	if markup.Match(sample) {
+		return Refuse(textMarkup)
+	}
+	possible := Separators
+	if found := separatorLine.FindSubmatch(sample); chosen.Separator != 0 {
+		possible = []rune{chosen.Separator}
+	} else if found != nil {
+		possible = []rune(string(found[1]))
 	}
 	var readings []reading
 	for _, separator := range possible {
-		if r := readSample(sample, separator); len(r.rows) > 0 {
-			r.chooseHead(expected)
-			readings = append(readings, r)
+		r := readSample(string(sample), separator, expected)
+		if len(r.rows) == 0 { // the file has nothing but this separator
+			return Refuse(textEmpty)
 		}
-	}
-	if len(readings) < len(possible) { // the file has nothing but one of the separators
-		return Refuse(textEmpty)
+		readings = append(readings, r)
 	}
 	best := slices.MaxFunc(readings, func(a, b reading) int {
 		return cmp.Or(cmp.Compare(a.known, b.known), cmp.Compare(a.regular(), b.regular()), cmp.Compare(a.width(), b.width()))
 	})
-	head := best.rows[best.head]
-	if best.known == 0 && slices.ContainsFunc(head.Cells, isValue) {
-		return refuseAt(textNoHead, head.Number)
+	return f.useReading(best, expected, chosen)
+}
+
+func (f *File) useReading(r reading, expected Heads, chosen Choice) error {
+	for _, row := range r.rows {
+		f.Start = append(f.Start, lineOf(row))
 	}
-	f.Separator, f.HeadRow, f.Titles = best.separator, head.Number, best.head
-	if best.width() == 1 {
+	head := r.named
+	if f.DoubtsHead = !r.provesHead(expected); f.DoubtsHead {
+		head = r.full
+	}
+	if i := slices.IndexFunc(r.rows, func(row Row) bool { return row.Number == chosen.HeadRow }); i >= 0 {
+		head = i
+	} else if chosen.HeadRow == NoHead || f.DoubtsHead && (slices.ContainsFunc(r.rows[head].Cells, isValue) || head == len(r.rows)-1) {
+		f.HeadRow = NoHead
+	}
+	cells := r.rows[head].Cells
+	if f.HeadRow != NoHead {
+		f.HeadRow, f.Titles, f.Head = r.rows[head].Number, head, cells[:min(len(cells), MaxColumns)]
+	}
+	if f.Separator = r.separator; len(cells) == 1 && chosen.Separator == 0 {
 		f.Separator = OneColumn
 	}
-	f.isPadded = f.Separator != '\t' && best.width() > 1 && strings.HasPrefix(head.Cells[1], " ")
+	f.isPadded = f.Separator != '\t' && len(cells) > 1 && strings.HasPrefix(cells[1], " ")
+	if len(WithoutBlankEnd(cells, 0)) > MaxColumns {
+		return Refuse(textTooManyColumns, "{limit}", strconv.Itoa(MaxColumns))
+	}
 	return nil
 }
 
-func (f *File) sample() (string, error) {
-	text, err := f.text()
-	if err != nil {
-		return "", err
-	}
-	sample, err := io.ReadAll(io.LimitReader(text, sampleBytes))
-	if err == nil && markup.Match(sample) {
-		return "", Refuse(textMarkup)
-	}
-	return string(sample), err
-}
-
-func readSample(sample string, separator rune) reading {
-	r := reading{separator: separator}
-	reader := csv.NewReader(strings.NewReader(sample))
-	reader.Comma, reader.FieldsPerRecord, reader.LazyQuotes = separator, -1, true
-	for len(r.rows) < sampleRows {
-		cells, err := reader.Read()
-		if err != nil { // a lenient reader of a string fails only at its end
+func readSample(sample string, separator rune, expected Heads) reading {
+	r, fullest := reading{separator: separator}, 0
+	for row := range records(strings.NewReader(sample), separator, false) { // the sample can end within a row
+		if filled(row.Cells) == 0 || isSeparatorLine(row) {
+			continue
+		}
+		if known := len(knownIn(row, expected)); known > r.known {
+			r.named, r.known = len(r.rows), known
+		}
+		if r.rows, fullest = append(r.rows, row), max(fullest, filled(row.Cells)); len(r.rows) == sampleRows {
 			break
 		}
-		if line, _ := reader.FieldPos(0); filled(cells) > 0 {
-			r.rows = append(r.rows, Row{Number: line, Cells: cells})
-		}
 	}
+	r.full = slices.IndexFunc(r.rows, func(row Row) bool { return 2*filled(row.Cells) > fullest })
 	return r
 }
 
-// chooseHead takes the row with the most expected names among those that can be the head, and the first of them if there are several.
-func (r *reading) chooseHead(expected Heads) {
-	fullest := filled(slices.MaxFunc(r.rows, func(a, b Row) int { return filled(a.Cells) - filled(b.Cells) }).Cells)
-	isFull := func(row Row) bool { return 4*filled(row.Cells) >= 3*fullest }
-	firstFull := slices.IndexFunc(r.rows, isFull)
-	usual := r.rows[firstFull].Cells // is the head of most files
-	r.head = firstFull
-	for i, row := range r.rows {
-		known, canBeHead := countKnown(row.Cells, expected), true
-		switch {
-		case i < firstFull: // a title such as "Notes,," can be an expected name too
-			isTitle := filled(row.Cells) == 1 && len(row.Cells) > 1
-			canBeHead = !isTitle || countKnown(usual, expected) == 0
-		case i > firstFull: // so can the cells of a record, as in "Cy,Email,Phone"
-			hasOnlyNames := isFull(row) && known == filled(row.Cells)
-			isBelowTitle := slices.ContainsFunc(usual, isValue) || countKnown(usual, expected) == 0 && 2*known > filled(row.Cells)
-			canBeHead = hasOnlyNames || known > 1 && isBelowTitle
-		}
-		if canBeHead && known > r.known {
-			r.head, r.known = i, known
+// provesHead reports whether the row with the most names can be nothing but the head. It has no value, the rows above it are too short
+// for records, and no record has one of its names in the same column.
+func (r reading) provesHead(expected Heads) bool {
+	head := r.rows[r.named]
+	hasOnlyNames := r.known == filled(head.Cells)
+	if r.known == 0 || slices.ContainsFunc(head.Cells, func(cell string) bool { return isValue(cell) && !expected.Has(cell) }) {
+		return false
+	}
+	for _, title := range r.rows[:r.named] {
+		if 2*filled(title.Cells) > filled(head.Cells) || 2*r.known <= filled(head.Cells) {
+			return false
 		}
 	}
+	if r.named < r.full { // a title such as "Notes" can be a name too
+		return r.known > 1
+	}
+	return hasOnlyNames || !slices.ContainsFunc(r.rows[r.named+1:], func(row Row) bool {
+		return !slices.Equal(row.Cells, head.Cells) &&
+			slices.ContainsFunc(knownIn(head, expected), func(i int) bool { return i < len(row.Cells) && row.Cells[i] == head.Cells[i] })
+	})
 }
 
-// regular returns the number of rows that have as many cells as the head, if those are several.
+// first returns the row with which the table probably begins.
+func (r reading) first() int {
+	if r.known > 0 {
+		return r.named
+	}
+	return r.full
+}
+
+// regular returns the number of rows that have as many cells as the first, if those are several.
 func (r reading) regular() int {
 	count := 0
-	for _, row := range r.rows[r.head:] {
+	for _, row := range r.rows[r.first():] {
 		if len(row.Cells) == r.width() && r.width() > 1 {
 			count++
 		}
@@ -132,17 +156,17 @@ func (r reading) regular() int {
 }
 
 func (r reading) width() int {
-	return len(r.rows[r.head].Cells)
+	return len(r.rows[r.first()].Cells)
 }
 
-func countKnown(cells []string, expected Heads) int {
-	known := map[string]bool{}
-	for _, cell := range cells {
-		if expected.Has(cell) {
-			known[cell] = true
+// knownIn returns the indexes of the cells that are expected names, and of equal ones the first.
+func knownIn(row Row, expected Heads) (known []int) {
+	for i, cell := range row.Cells[:min(len(row.Cells), MaxColumns)] {
+		if expected.Has(cell) && !slices.Contains(row.Cells[:i], cell) {
+			known = append(known, i)
 		}
 	}
-	return len(known)
+	return known
 }
 
 // isValue reports whether a cell is like a number, a date or an e-mail address.

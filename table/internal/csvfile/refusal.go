@@ -10,14 +10,12 @@ import (
 var (
 	textSpreadsheet = texts.New("This is a spreadsheet's own format, such as XLSX, XLS, ODS or Numbers, or a ZIP archive. " +
 		"Open it, choose “Save as” or “Export” and the type CSV, and upload that file.")
-	textMarkup        = texts.New("This is a web page or an XML file. If a spreadsheet opens it, save it there as CSV, and upload that file.")
-	textNoText        = texts.New("This is no CSV file. Save your table as CSV, and upload that file.")
-	textEmpty         = texts.New("This file is empty.")
-	textNoHead        = texts.New("This file has no head: line {line} has values, and no names of columns. Add a row with those names.")
-	textLongRow       = texts.New("A row of this file has more than 1 MB. A quotation mark may not be closed.")
-	textMixedEncoding = texts.New("Line {line} is not in UTF-8, although other parts of the file are. " +
-		"Check its special characters, and save the file as “CSV UTF-8”.")
-	textOpenQuote = texts.New("Line {line} has a cell that begins with a quotation mark and does not end with one. " +
+	textMarkup         = texts.New("This is a web page or an XML file. If a spreadsheet opens it, save it there as CSV, and upload that file.")
+	textNoText         = texts.New("This is no CSV file. Save your table as CSV, and upload that file.")
+	textEmpty          = texts.New("This file is empty.")
+	textLongRow        = texts.New("A row of this file has more than 1 MB. A quotation mark may not be closed.")
+	textTooManyColumns = texts.New("This file has more than {limit} columns. Delete those that you do not need.")
+	textOpenQuote      = texts.New("Line {line} has a cell that begins with a quotation mark and does not end with one. " +
 		"Correct that cell, or save the file again with a spreadsheet.")
 )
 

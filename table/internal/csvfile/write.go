@@ -14,6 +14,8 @@ const BOM = "\uFEFF"
 var (
 	// formula matches a text that a spreadsheet would run, or take for an error such as #N/A, or whose apostrophe it would drop.
 	formula = regexp.MustCompile(`^[\s\p{Z}\x00]*(?:[-+=@'−－＋＝＠]|#N/A|#[A-Z/0]+[!?])`)
+	// harmless matches a number with a sign, and the formula ="007", with which some programs keep a spreadsheet from converting a text.
+	harmless = regexp.MustCompile(`^(?:[-+][\d.,'’ \p{Sc}]*|="[^"]*")$`)
 	// innerFormula matches where a formula would begin within a text, if a spreadsheet expects another separator than the file has.
 	// It then ignores the quotation marks around the text, and also ends the row at a line break.
 	innerFormula = regexp.MustCompile(innerCell + `([=＝])`)
@@ -69,18 +71,36 @@ func (d *Dialect) AppendRow(file []byte, values ...any) []byte {
 	return append(file, "\r\n"...)
 }
 
-// cellOf also quotes semicolons and tabs, which package csv does not. Spreadsheets would split a cell there.
 func (d *Dialect) cellOf(value any) string {
 	text, kind := d.locale.Cell(value)
 	if kind == locale.Text && d.needsGuard(text) {
 		text = "'" + text
 	}
+	return quoted(text, d.Separator)
+}
+
+// AppendCells appends a row of a user's own file, so that it reads as before. Only what could run as a formula gets a guard.
+func AppendCells(file []byte, separator rune, cells []string) []byte {
+	for i, cell := range cells {
+		if i > 0 {
+			file = append(file, string(separator)...)
+		}
+		if formula.MatchString(cell) && cell[0] != '\'' && !harmless.MatchString(cell) {
+			cell = "'" + cell
+		}
+		file = append(file, quoted(cell, separator)...)
+	}
+	return append(file, "\r\n"...)
+}
+
+// quoted also quotes the separators of other dialects, which package csv does not. Spreadsheets would split a cell there.
+func quoted(text string, separator rune) string {
 	// An import drops each U+FEFF, which is invisible. It could not tell an added apostrophe from one that the user has typed.
 	text = innerFormula.ReplaceAllString(text, "${1}\uFEFF${2}")
 	if mayCall.MatchString(text) {
 		text = innerSign.ReplaceAllString(text, "${1}\uFEFF${2}")
 	}
-	if strings.ContainsAny(text, ",;\t\r\n\"") {
+	if strings.ContainsAny(text, ",;\t\r\n\"") || strings.ContainsRune(text, separator) {
 		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
 	}
 	return text

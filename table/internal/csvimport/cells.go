@@ -38,23 +38,62 @@ func (imp Import) cellOf(row csvfile.Row, field string) string {
 	return ""
 }
 
-// textOf returns what a user would enter into the form for a field's cell. For a reference, that is the label.
-func (r run) textOf(row csvfile.Row, f rows.ImportField) string {
-	imp, l := r.imp, r.into.Locale
-	cell := unwrap(r.into.Dialect, imp.cellOf(row, f.Name))
-	if csvfile.IsBlank(cell) {
-		return ""
+// reader turns the cells of a file into the entries of a form, with the user's answers.
+type reader struct {
+	imp    Import
+	into   *rows.Importer
+	fields []rows.ImportField
+	months []string // of the locale
+
+	styles     map[string]style // by the name of each field that has a column
+	keyField   string           // by which stored rows are updated, or ""
+	takesShort bool
+}
+
+// style is how the cells of one column are read.
+type style struct {
+	notation    Notation
+	firstYear   int // that two digits can mean
+	zone        string
+	shift       int      // the number of places by which the decimal mark moves to the left
+	placeholder string   // is entered for each of the words
+	words       []string // that stand for no value
+}
+
+func newReader(imp Import, into *rows.Importer) reader {
+	r := reader{imp: imp, into: into, fields: imp.withKeys(into.Fields()), months: into.Locale.MonthNames(), styles: map[string]style{}}
+	for i, name := range imp.Fields {
+		if f, ok := findField(r.fields, name); ok {
+			r.styles[name] = r.styleOf(i, f)
+		}
 	}
-	column := imp.Columns[slices.Index(imp.Fields, f.Name)]
+	if field, updates := strings.CutPrefix(r.storedControl().Value, updateBy); updates {
+		r.keyField = field
+	}
+	r.takesShort = r.shortControl().Value == answerKeep
+	return r
+}
+
+func (r reader) say(text string, values ...string) string {
+	return r.into.Locale.Say(text, values...)
+}
+
+// textOf returns what a user would enter into the form for a field's cell. For a reference, that is the label.
+func (r reader) textOf(row csvfile.Row, f rows.ImportField) string {
+	cell, s := unwrap(r.into.Dialect, r.imp.cellOf(row, f.Name)), r.styles[f.Name]
 	switch {
+	case csvfile.IsBlank(cell):
+		return ""
+	case s.words != nil && slices.Contains(s.words, narrow(cell)):
+		return s.placeholder
 	case f.Kind == locale.Number:
-		return numberForForm(narrow(cell), column.Numbers.or(imp.Numbers), decimalMarkOf(f, l))
+		return r.numberForForm(narrow(cell), f, s)
 	case f.Kind == locale.Date:
-		return dateForForm(narrow(cell), column.Dates.or(imp.Dates), r.months)
+		return timeForForm(dateForForm(narrow(cell), s, r.months), f, s)
 	case f.Kind == locale.YesNo:
-		return yesNoForForm(l, cell)
+		return yesNoForForm(r.into.Locale, cell)
 	case f.Values != nil:
-		return enumValue(l, cell, f.Values)
+		return enumValue(r.into.Locale, cell, f.Values)
 	}
 	return cell
 }

@@ -13,25 +13,37 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// contentTable is a table with rows that belong to an import.
-type contentTable struct {
-	name      string
-	order     string // the second column of its primary key
+// content is some rows that belong to an import.
+type content struct {
+	table     string
+	kind      kind   // of parts, or ""
+	order     string // the last column of the primary key
 	perCommit int    // the number of rows that one transaction deletes
 }
 
 var (
-	pieceTable   = contentTable{"csv_import_pieces", "first_row", 100}
-	targetTable  = contentTable{"csv_import_keys", "digest", 2000}
-	problemTable = contentTable{"csv_import_problems", "line", 2000}
+	allPieces   = content{"csv_import_pieces", "", "first_row", 100}
+	allTargets  = content{"csv_import_keys", "", "digest", 2000}
+	allProblems = content{"csv_import_problems", "", "line", 2000}
 )
 
-// discard deletes the file of an import that has ended. Its problems stay for the user until the import expires.
+func (k kind) content() content {
+	if k == fileBytes {
+		return content{"csv_import_parts", k, "position", 2}
+	}
+	return content{"csv_import_parts", k, "position", 100}
+}
+
+// discard deletes the file of an import that has ended. What the user can download or take back stays until the import expires.
 func (e *Engine) discard(ctx context.Context, imp Import) error {
-	if err := e.deleteAll(ctx, imp, pieceTable, targetTable); err != nil || imp.State != Expired {
+	unneeded := []content{fileBytes.content(), equalRows.content(), plans.content(), changeList.content(), allPieces, allTargets}
+	if !imp.CanUndo() {
+		unneeded = append(unneeded, writtenList.content(), orderedList.content())
+	}
+	if err := e.deleteAll(ctx, imp, unneeded...); err != nil || imp.State != Expired {
 		return err
 	}
-	if err := e.deleteAll(ctx, imp, problemTable); err != nil {
+	if err := e.deleteAll(ctx, imp, allProblems, skippedList.content(), keptList.content()); err != nil {
 		return err
 	}
 	return e.writeAtStep(ctx, imp, func(ctx context.Context, tx *sql.Tx) error {
@@ -40,11 +52,14 @@ func (e *Engine) discard(ctx context.Context, imp Import) error {
 	})
 }
 
-// deleteAll deletes an import's rows in some tables, in short transactions.
-func (e *Engine) deleteAll(ctx context.Context, imp Import, tables ...contentTable) error {
-	for _, t := range tables {
-		findEnd := fmt.Sprintf(`SELECT max(%s) FROM (SELECT %[1]s FROM %s WHERE import_id = $1 ORDER BY %[1]s LIMIT %[3]d) AS first_rows`,
-			t.order, t.name, t.perCommit)
+// deleteAll deletes some content of an import, in short transactions.
+func (e *Engine) deleteAll(ctx context.Context, imp Import, contents ...content) error {
+	for _, t := range contents {
+		from := t.table + ` WHERE import_id = $1`
+		if t.kind != "" {
+			from += ` AND kind = '` + string(t.kind) + `'`
+		}
+		findEnd := fmt.Sprintf(`SELECT max(%s) FROM (SELECT %[1]s FROM %s ORDER BY %[1]s LIMIT %[3]d) AS first_rows`, t.order, from, t.perCommit)
 		for {
 			var end any
 			if err := e.db.QueryRowContext(ctx, findEnd, imp.ID).Scan(&end); err != nil {
@@ -54,7 +69,7 @@ func (e *Engine) deleteAll(ctx context.Context, imp Import, tables ...contentTab
 				break
 			}
 			err := e.writeAtStep(ctx, imp, func(ctx context.Context, tx *sql.Tx) error {
-				_, err := tx.ExecContext(ctx, `DELETE FROM `+t.name+` WHERE import_id = $1 AND `+t.order+` <= $2`, imp.ID, end)
+				_, err := tx.ExecContext(ctx, `DELETE FROM `+from+` AND `+t.order+` <= $2`, imp.ID, end)
 				return err
 			})
 			if err != nil {
@@ -96,5 +111,5 @@ func (e *Engine) expire(ctx context.Context, id string, isOld bool) error {
 		}
 		slog.Info("an import is deleted, because the list's rule refuses its user", imp.logAttributes()...)
 	}
-	return e.moveTo(ctx, imp, Expired)
+	return e.moveTo(ctx, imp.in(Expired))
 }

@@ -16,6 +16,8 @@ import (
 
 const (
 	maxSamples = 3
+	// maxWords is the number of different words up to which they may be placeholders in a column of numbers or dates.
+	maxWords = 5
 	// maxShown is the number of characters after which a page cuts a head or a cell.
 	maxShown = 100
 )
@@ -29,6 +31,9 @@ type Column struct {
 	Samples []string `json:"samples"` // its first different cells; none if the column is empty
 	Dates   Clues    `json:"dates"`
 	Numbers Clues    `json:"numbers"`
+
+	Nulls []string `json:"nulls,omitempty"` // its different cells that databases write for a missing value
+	Words []string `json:"words,omitempty"` // its different cells without a digit, up to one more than maxWords
 }
 
 func newColumns(d *csvfile.Dialect, heads []string) []Column {
@@ -48,10 +53,19 @@ func (c *Column) observe(d *csvfile.Dialect, cell string) {
 	if len(c.Samples) < maxSamples && !slices.Contains(c.Samples, shown(cell)) {
 		c.Samples = append(c.Samples, shown(cell))
 	}
-	if len(cell) <= maxShown && strings.ContainsAny(cell, ".,/-．，／") && strings.ContainsFunc(cell, unicode.IsDigit) {
+	if word := strings.TrimSpace(cell); (word == "NULL" || word == `\N`) && !slices.Contains(c.Nulls, word) {
+		c.Nulls = append(c.Nulls, word)
+	}
+	switch hasDigit := strings.ContainsFunc(cell, unicode.IsDigit); {
+	case len(cell) > maxShown:
+	case hasDigit && strings.ContainsAny(cell, ".,/-．，／ "):
 		cell = narrow(cell)
 		c.Dates.observeDate(cell)
 		c.Numbers.observeNumber(cell)
+	case !hasDigit && len(c.Words) <= maxWords:
+		if word := narrow(cell); !slices.Contains(c.Words, word) && !accountantsZero.MatchString(word) {
+			c.Words = append(c.Words, word)
+		}
 	}
 }
 
@@ -74,21 +88,35 @@ func (imp Import) ColumnName(l *locale.Locale, index int) string {
 
 // shown returns a short text of one line, which both databases can store.
 func shown(cell string) string {
-	text := []rune(tidy.Words(cell))
-	if len(text) > maxShown {
-		return string(text[:maxShown]) + "…"
+	return cutAfter(tidy.Words(cell), maxShown)
+}
+
+func cutAfter(text string, length int) string {
+	if characters := []rune(text); len(characters) > length {
+		return string(characters[:length]) + "…"
 	}
-	return string(text)
+	return text
 }
 
 // heads are the names that the columns of a file can have for a table.
 type heads struct {
 	fields   []rows.ImportField
 	exported []string
+	known    map[string]bool // all names in all spellings
 }
 
 func headsOf(into *rows.Importer) heads {
-	return heads{fields: into.Fields(), exported: into.Exported()}
+	h := heads{fields: into.Fields(), exported: into.Exported(), known: map[string]bool{}}
+	names := slices.Clone(h.exported)
+	for _, f := range h.fields {
+		names = append(names, f.Label, f.EnglishLabel, f.Name, f.Column)
+	}
+	for _, spell := range spellings {
+		for _, name := range names {
+			h.known[spell(name)] = spell(name) != ""
+		}
+	}
+	return h
 }
 
 // spellings simplify a name, each more than the one before.
@@ -100,9 +128,7 @@ var spellings = []func(string) string{
 
 // Has implements csvfile.Heads.
 func (h heads) Has(head string) bool {
-	return len(head) <= 4*maxShown && slices.ContainsFunc(spellings, func(spell func(string) string) bool {
-		return h.isExported(head, spell) || slices.ContainsFunc(h.fields, func(f rows.ImportField) bool { return isNamed(f, head, spell) })
-	})
+	return len(head) <= 4*maxShown && slices.ContainsFunc(spellings, func(spell func(string) string) bool { return h.known[spell(head)] })
 }
 
 func (h heads) isExported(head string, spell func(string) string) bool {
@@ -147,6 +173,25 @@ func (h heads) match(columns []Column) []string {
 		}
 		for i, column := range columns { // a computed column such as "Price (gross)" must not fill the field Price
 			isSettled[i] = isSettled[i] || h.isExported(column.Head, spell)
+		}
+	}
+	return matched
+}
+
+// rematch is match after the file was read again. The user's choice stays for a column whose head is the same, or has no field.
+func (h heads) rematch(columns, before []Column, chosen []string) []string {
+	matched := h.match(columns)
+	if len(columns) != len(before) {
+		return matched
+	}
+	for i, column := range columns {
+		if column.Head == before[i].Head {
+			matched[i] = ""
+		}
+	}
+	for i, field := range chosen {
+		if matched[i] == "" && !slices.Contains(matched, field) {
+			matched[i] = field
 		}
 	}
 	return matched

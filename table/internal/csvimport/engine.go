@@ -14,8 +14,6 @@ import (
 )
 
 const (
-	// batchTime ends a transaction that stores rows. On SQLite, all other writers wait for that long.
-	batchTime = 100 * time.Millisecond
 	// maxPause is the longest time for which imports leave SQLite to other writers after a transaction.
 	maxPause = 50 * time.Millisecond
 	// maxAttempts stops an import whose batch has failed for about an hour.
@@ -28,7 +26,7 @@ var ErrUnknownResource = errors.New("this build has no import for the list")
 // errOvertaken ends a job whose import has changed since the job read it, for example because its user has cancelled it.
 var errOvertaken = errors.New("the import has changed")
 
-// Step is the input of the job. The job does nothing unless the import is still at that step.
+// Step is the input of the job. The job does nothing once another has been enqueued for the import.
 type Step struct {
 	ImportID string `json:"import_id"`
 	Number   int    `json:"number"`
@@ -43,7 +41,18 @@ type Host interface {
 	// Rows returns the table of an import, and the context of its user, in which its rows are stored. The error is
 	// actors.ErrUnauthorized if that user no longer has the right.
 	Rows(ctx context.Context, ref Ref) (context.Context, *rows.Importer, error)
+	// Allows reports whether the context's user has a further right to the list of an import.
+	Allows(ctx context.Context, ref Ref, right Right) (bool, error)
 }
+
+// Right is what a user may do with an import besides adding rows.
+type Right int
+
+// The rights.
+const (
+	MayUpdate Right = iota
+	MayUndo
+)
 
 // Engine runs the imports of all lists. It is safe for concurrent use.
 type Engine struct {
@@ -56,48 +65,54 @@ type Engine struct {
 
 // New returns the engine of a program.
 func New(db *sql.DB, isPostgres bool, host Host) *Engine {
-	job := actors.Job[Step]("csv_import") // the name is stored with each job
-	job.Timeout(10 * time.Minute)         // Preparing reads all choices and the whole file
-	return &Engine{db: db, isPostgres: isPostgres, host: host, job: job, turn: make(chan struct{}, 1)}
+	return &Engine{db: db, isPostgres: isPostgres, host: host, job: defineJob("import_rows"), turn: make(chan struct{}, 1)}
 }
 
-// Job returns the executor that performs one step of an import.
-func (e *Engine) Job() actors.JobExecutor {
-	return e.job.By(e.performStep)
+// defineJob gets a name that is stored with each job.
+func defineJob(name string) *actors.JobType[Step] {
+	job := actors.Job[Step](name)
+	job.Timeout(10 * time.Minute) // Preparing reads all choices, all stored rows and the whole file
+	return job
+}
+
+// Jobs returns the executors that perform one step of an import.
+func (e *Engine) Jobs() []actors.JobExecutor {
+	return []actors.JobExecutor{e.job.By(e.performStep), defineJob(earlierJob).By(e.performStep)}
 }
 
 // run is an import at one step, with its table.
 type run struct {
 	*Engine
-	imp    Import
-	into   *rows.Importer
-	fields []rows.ImportField
-	months []string // of the locale
-}
-
-func (r run) say(text string, values ...string) string {
-	return r.into.Locale.Say(text, values...)
+	reader
 }
 
 func (e *Engine) performStep(ctx context.Context, job actors.JobCall[Step]) error {
-	imp, err := read(ctx, e.db, job.In.ImportID)
-	if err == nil && imp.Step == job.In.Number {
-		err = e.perform(ctx, imp, job.Attempt)
+	for triedStep := -1; ; {
+		imp, err := read(ctx, e.db, job.In.ImportID)
+		if errors.Is(err, sql.ErrNoRows) || err == nil && (imp.JobStep != job.In.Number || imp.Step == triedStep) {
+			return nil
+		}
+		if err == nil {
+			err = e.perform(ctx, imp, job.Attempt)
+		}
+		switch {
+		case err == nil:
+			return nil
+		case errors.Is(err, errOvertaken): // perhaps by an earlier attempt at this job, which may not finish it
+			triedStep = imp.Step
+		case errors.Is(err, ErrUnknownResource): // during a deploy, another process may have it
+			return actors.RetryAfter(5*time.Second, fmt.Errorf("import into %s: %w", imp.Resource, err))
+		default:
+			return fmt.Errorf("import into %s, while %s: %w", imp.Resource, imp.State, err)
+		}
 	}
-	switch {
-	case err == nil, errors.Is(err, errOvertaken), errors.Is(err, sql.ErrNoRows) && imp.ID == "":
-		return nil
-	case errors.Is(err, ErrUnknownResource): // during a deploy, another process may have it
-		return actors.RetryAfter(5*time.Second, fmt.Errorf("import into %s: %w", imp.Resource, err))
-	}
-	return fmt.Errorf("import into %s, while %s: %w", imp.Resource, imp.State, err)
 }
 
 func (e *Engine) perform(ctx context.Context, imp Import, attempt int) error {
 	if !imp.State.IsRunning() {
 		return e.discard(ctx, imp)
 	}
-	asUser, into, err := e.host.Rows(ctx, imp.Ref)
+	asUser, r, err := e.begin(ctx, imp)
 	if errors.Is(err, actors.ErrUnauthorized) {
 		return e.stop(ctx, imp, Refused, "an import has stopped, because the list's rule refuses its user")
 	}
@@ -107,22 +122,47 @@ func (e *Engine) perform(ctx context.Context, imp Import, attempt int) error {
 	if err != nil {
 		return err
 	}
-	r := run{Engine: e, imp: imp, into: into, fields: imp.withKeys(into.Fields()), months: into.Locale.MonthNames()}
 	switch imp.State {
+	case Reading:
+		return r.readAgain(asUser)
 	case Preparing:
 		return r.prepare(asUser)
 	case Checking:
-		return r.checkBatch(asUser)
+		return r.checkPiece(asUser)
 	case Storing:
-		return r.storeBatch(asUser)
+		return r.storePiece(asUser)
+	case Linking:
+		return r.linkPiece(asUser)
 	}
-	return r.linkBatch(asUser)
+	return r.undoPart(asUser)
+}
+
+// begin asks for the rights that the next step needs, and returns the context of the import's user.
+func (e *Engine) begin(ctx context.Context, imp Import) (context.Context, run, error) {
+	asUser, into, err := e.host.Rows(ctx, imp.Ref)
+	if err != nil {
+		return nil, run{}, err
+	}
+	r, isAllowed := run{e, newReader(imp, into)}, true
+	if imp.State == Undoing {
+		isAllowed, err = e.host.Allows(asUser, imp.Ref, MayUndo)
+	} else if imp.Changed > 0 && imp.State != Checking {
+		isAllowed, err = e.host.Allows(asUser, imp.Ref, MayUpdate)
+	}
+	if err == nil && !isAllowed {
+		err = actors.ErrUnauthorized
+	}
+	return asUser, r, err
 }
 
 // stop stores the cause for the user, and then logs the message.
 func (e *Engine) stop(ctx context.Context, imp Import, cause Cause, message string) error {
-	imp.Cause = cause
-	if err := e.moveTo(ctx, imp, Stopped); err != nil {
+	stopped := imp.in(Stopped)
+	if imp.State == Undoing {
+		stopped.State, stopped.Position = Undone, imp.Position // the user can continue there
+	}
+	stopped.Cause = cause
+	if err := e.moveTo(ctx, stopped); err != nil {
 		return err
 	}
 	slog.Warn(message, imp.logAttributes()...)
@@ -134,10 +174,9 @@ func (imp Import) logAttributes() []any {
 	return []any{"import", imp.ID, "list", imp.Resource, "user", imp.UserID, "state", imp.State, "stored", imp.Stored}
 }
 
-func (e *Engine) moveTo(ctx context.Context, imp Import, state State) error {
-	return e.writeAtStep(ctx, imp, func(ctx context.Context, tx *sql.Tx) error {
-		return e.advance(ctx, tx, imp.in(state))
-	})
+// moveTo is advance in a transaction of its own.
+func (e *Engine) moveTo(ctx context.Context, next Import) error {
+	return e.writeAtStep(ctx, next, func(ctx context.Context, tx *sql.Tx) error { return e.advance(ctx, tx, next) })
 }
 
 // in returns the import at the start of a state.
@@ -149,6 +188,7 @@ func (imp Import) in(state State) Import {
 // advance stores a changed import as its next step, and enqueues the job for that step. The transaction must have locked the import.
 func (e *Engine) advance(ctx context.Context, tx *sql.Tx, imp Import) error {
 	imp.Step++
+	imp.JobStep = imp.Step
 	if err := update(ctx, tx, imp); err != nil || imp.State.IsWaiting() {
 		return err
 	}

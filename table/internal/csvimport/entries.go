@@ -15,9 +15,6 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// footerStart matches the first cell of a row of sums, and the line that ends a block of Markdown.
-var footerStart = regexp.MustCompile("(?i)^(?:(?:grand |sub)?totals?|sum|summe|gesamt(?:ergebnis)?|```):?$")
-
 // shortenedNumber matches what a spreadsheet saves of a long number: 4.91712E+12. An export has an apostrophe before such a text.
 var shortenedNumber = regexp.MustCompile(`^\s*[-+]?\d(?:[.,]\d+)?E\+\d{2,}\s*$`)
 
@@ -25,7 +22,8 @@ var shortenedNumber = regexp.MustCompile(`^\s*[-+]?\d(?:[.,]\d+)?E\+\d{2,}\s*$`)
 type entry struct {
 	csvfile.Row
 	rows.ImportedRow
-	links []link
+	links  []link
+	shared []string // the fields whose problem is listed for an earlier row
 }
 
 // link is a reference to another row of the file, which has no id before it is stored.
@@ -36,28 +34,28 @@ type link struct {
 // refuse replaces the problem that a field has.
 func (e *entry) refuse(field, message string) {
 	e.Problems = slices.DeleteFunc(e.Problems, func(p actors.Problem) bool { return p.Field == field })
-	e.Problems = append(e.Problems, actors.Problem{Field: field, Message: message})
+	e.Problems = append(e.Problems, actors.Problem{Field: field, Code: codeOfCell, Message: message})
 }
 
-// nextEntries reads the rows from the import's position to the end of their piece. It decodes them as the form would, with the labels
-// that prepare has found.
-func (r run) nextEntries(ctx context.Context) ([]entry, error) {
-	p, err := r.readPiece(ctx, r.imp.Position)
+// codeOfCell keeps a problem that the import has found from counting as one of Validate.
+const codeOfCell = "imported_cell"
+
+// linked returns the fields that get their values in the state Linking.
+func (e entry) linked() (fields []string) {
+	for _, l := range e.links {
+		fields = append(fields, l.field)
+	}
+	return fields
+}
+
+// decodeRows decodes rows as the form would, with the labels that prepareLabels has found.
+func (r run) decodeRows(ctx context.Context, some []csvfile.Row) ([]entry, error) {
+	labels, err := r.readLabels(ctx, some)
 	if err != nil {
 		return nil, err
 	}
-	rest := p.rows[r.imp.Position-p.first:]
-	var digests []digest
-	references := r.references()
-	for _, row := range rest {
-		digests = append(digests, r.labelsOf(row, references)...)
-	}
-	labels, err := r.readTargets(ctx, digests)
-	if err != nil {
-		return nil, err
-	}
-	entries := make([]entry, len(rest))
-	for i, row := range rest {
+	entries := make([]entry, len(some))
+	for i, row := range some {
 		if entries[i], err = r.decodeRow(row, labels); err != nil {
 			return nil, err
 		}
@@ -65,7 +63,7 @@ func (r run) nextEntries(ctx context.Context) ([]entry, error) {
 	return entries, nil
 }
 
-func (r run) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
+func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 	e.Row = row
 	entered, refusals := url.Values{}, map[string]string{}
 	for _, f := range r.fields {
@@ -81,16 +79,19 @@ func (r run) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 	if e.ImportedRow, err = r.into.Decode(entered); err != nil {
 		return e, err
 	}
-	if refusal := r.imp.refusalOfRow(row); refusal != "" { // the problems of its cells only follow from that
-		e.Problems = []actors.Problem{{Message: r.say(refusal)}}
+	if refusal := r.refusalOfRow(row); refusal != "" { // the problems of its cells only follow from that
+		e.Problems = []actors.Problem{{Code: codeOfCell, Message: r.say(refusal)}}
 		return e, nil
 	}
 	for _, f := range r.fields {
-		if !f.IsFloat && shortenedNumber.MatchString(r.imp.cellOf(row, f.Name)) {
+		switch cell, value := r.imp.cellOf(row, f.Name), entered.Get(f.Name); {
+		case strings.ContainsRune(cell, utf8.RuneError):
+			e.refuse(f.Name, r.say(textLostCharacter))
+		case !f.IsFloat && strings.Contains(cell, "E+") && shortenedNumber.MatchString(cell):
 			e.refuse(f.Name, r.say(textShortened))
-		} else if refusals[f.Name] != "" {
+		case refusals[f.Name] != "":
 			e.refuse(f.Name, refusals[f.Name])
-		} else if value := entered.Get(f.Name); f.Values != nil && !slices.Contains(f.Values, value) && (value != "" || e.HasProblem(f.Name)) {
+		case f.Values != nil && !slices.Contains(f.Values, value) && (value != "" || e.HasProblem(f.Name)):
 			e.refuse(f.Name, r.say(textOneOf, "{values}", listValues(r.into.Locale, f.Values)))
 		}
 	}
@@ -98,20 +99,24 @@ func (r run) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 }
 
 // refusalOfRow returns the text that says why a whole row is no record, or "".
-func (imp Import) refusalOfRow(row csvfile.Row) string {
-	switch {
+func (r reader) refusalOfRow(row csvfile.Row) string {
+	switch imp := r.imp; {
 	case len(row.Cells) > len(imp.Columns):
 		return textTooWide
+	case imp.isShort(row) && !r.takesShort:
+		return textTooShort
 	case imp.repeatsHead(row):
 		return textRepeatsHead
-	case imp.IsExport: // it has no totals
-		return ""
-	case isTotal(row):
-		return textTotal
-	case imp.FooterRow > 0 && row.Number > imp.FooterRow:
+	case imp.Earlier.hasInFooter(row):
 		return textFooter
 	}
 	return ""
+}
+
+// isShort reports whether a row has far fewer cells than most, or is a whole row in quotation marks.
+func (l Layout) isShort(row csvfile.Row) bool {
+	isQuotedRow := len(row.Cells) == 1 && len(l.Columns) > 1 && strings.ContainsRune(row.Cells[0], l.Format.Separator)
+	return 2*len(row.Cells) <= min(l.Survey.UsualCells, len(l.Columns)) || isQuotedRow
 }
 
 // resolve returns the id of the stored row with a label, or else why there is none. For another row of the file, it adds a link.
@@ -131,11 +136,18 @@ func (e *entry) resolve(l *locale.Locale, f rows.ImportField, title, preset stri
 		e.links = append(e.links, link{field: f.Name, target: inFile[0]})
 		return "", ""
 	case f.HasKeys:
-		return "", l.Say(textUnknownKey, "{label}", f.Label)
+		refusal = l.Say(textUnknownKey, "{label}", f.Label)
 	case len(ids) > 1 || len(inFile) > 1:
-		return "", l.Say(textSeveral)
+		refusal = l.Say(textSeveral)
+	default:
+		refusal = l.Say(textUnknownName)
 	}
-	return "", l.Say(textUnknownName)
+	if use := labels.findUse(f.Name, title); use.count > 1 {
+		if refusal += " " + l.Say(textRowsHaveIt, "{count}", l.Count(use.count)); use.firstRow != e.Number {
+			e.shared = append(e.shared, f.Name)
+		}
+	}
+	return "", refusal
 }
 
 func listValues(l *locale.Locale, values []string) string {
@@ -146,23 +158,12 @@ func listValues(l *locale.Locale, values []string) string {
 	return strings.Join(labels, ", ")
 }
 
-// isTotal reports whether a row has only numbers after a word such as "Total".
-func isTotal(row csvfile.Row) bool {
-	cells := slices.DeleteFunc(slices.Clone(row.Cells), csvfile.IsBlank)
-	isText := func(cell string) bool {
-		const maxUnit = 4 // as in "12 USD"
-		parts := numberParts.FindStringSubmatch(cell)
-		return parts == nil || utf8.RuneCountInString(strings.TrimSpace(parts[1]+parts[3])) > maxUnit
-	}
-	return footerStart.MatchString(strings.TrimSpace(cells[0])) && !slices.ContainsFunc(cells[1:], isText)
-}
-
 // repeatsHead reports whether a row is the head of a second file that was appended. A single cell can equal its head by chance.
-func (imp Import) repeatsHead(row csvfile.Row) bool {
-	for i, column := range imp.Columns {
+func (l Layout) repeatsHead(row csvfile.Row) bool {
+	for i, column := range l.Columns {
 		if column.Head != "" && (i >= len(row.Cells) || strings.TrimSpace(row.Cells[i]) != column.Head) {
 			return false
 		}
 	}
-	return len(row.Cells) > 1
+	return len(row.Cells) > 1 && l.Format.HeadRow != csvfile.NoHead
 }

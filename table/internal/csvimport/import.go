@@ -1,9 +1,10 @@
-// Package csvimport adds the rows of a CSV file to a table. An import passes through these states:
+// Package csvimport stores the rows of a CSV file in a table, and takes that back. An import passes through these states:
 //
-//	Uploading → Asking → Preparing → Checking → Checked → Storing → Linking → Done
+//	Uploading → Asking → Reading → Preparing → Checking → Checked → Storing → Linking → Done → Undoing → Undone
 //
-// It waits for its user in Asking and in Checked. In the other states, a job does one short batch, which commits together with the new
-// position and with the job for the next batch. The file and all that the check remembers are in the database, so any process can continue.
+// It waits for its user in Asking and in Checked, where each guess about the file is a [Control]. In the other states, a job does one short
+// part, which commits together with the new position and with the job for the next part. The file and all that the check remembers are in
+// the database, so any process can continue.
 package csvimport
 
 import (
@@ -32,12 +33,15 @@ type State string
 const (
 	Uploading State = "uploading" // a request copies the file
 	Asking    State = "asking"    // a required column or an answer is missing
-	Preparing State = "preparing" // the labels of references are looked up
+	Reading   State = "reading"   // the file is divided into rows again, because the user has changed how
+	Preparing State = "preparing" // the labels of references and the equal rows are looked up
 	Checking  State = "checking"
 	Checked   State = "checked"
 	Storing   State = "storing"
 	Linking   State = "linking" // rows get their references to other rows of the file
 	Done      State = "done"
+	Undoing   State = "undoing"
+	Undone    State = "undone" // with a Cause, the undo has stopped before its end
 	Cancelled State = "cancelled"
 	Stopped   State = "stopped" // its user has lost the right, or a batch has failed too often
 	Expired   State = "expired" // it is being deleted
@@ -46,7 +50,7 @@ const (
 // Cause says why an import has stopped. It is stored, so do not change its values.
 type Cause string
 
-// The causes of the state Stopped.
+// The causes of the states Stopped and Undone.
 const (
 	Refused Cause = "refused" // the list's rule has refused the user
 	Failed  Cause = "failed"  // a batch has failed too often
@@ -57,7 +61,7 @@ func (s State) IsWaiting() bool { return s == Asking || s == Checked }
 
 // IsRunning reports whether jobs work on the file.
 func (s State) IsRunning() bool {
-	return slices.Contains([]State{Preparing, Checking, Storing, Linking}, s)
+	return slices.Contains([]State{Reading, Preparing, Checking, Storing, Linking, Undoing}, s)
 }
 
 // Ref names one import of a user, or all that the user has in a list.
@@ -68,31 +72,85 @@ type Ref struct {
 	ID       string `json:"id"`
 }
 
-// Import is one uploaded file. Stored and Skipped add up to at most Rows, and to Rows in the state Done.
+// Import is one uploaded file.
 type Import struct {
 	Ref
-	Step  int   `json:"step"` // counts the changes
-	State State `json:"state"`
-	Cause Cause `json:"cause,omitempty"`
+	Step    int   `json:"step"`     // counts the changes
+	JobStep int   `json:"job_step"` // the step for which the current job was enqueued
+	State   State `json:"state"`
+	Cause   Cause `json:"cause,omitempty"`
 
-	List      string         `json:"list"` // the path of the list from which the user came
-	Name      string         `json:"name"` // of the file
-	Digest    string         `json:"digest"`
+	List    string   `json:"list"` // the path of the list from which the user came
+	Name    string   `json:"name"` // of the file
+	Digest  string   `json:"digest"`
+	Presets []Preset `json:"presets"`
+	Layout
+	Settings
+	Target
+	Counts
+
+	Earlier *earlierFile `json:"earlier,omitempty"` // is nil unless 0.6 has begun the import
+}
+
+// Layout is what reading the file has found. Its rows and columns lack the totals that are left out.
+type Layout struct {
 	Format    csvfile.Format `json:"format"`
+	Survey    csvfile.Survey `json:"survey"` // has only the first Totals
+	Totals    int            `json:"totals"`
 	Columns   []Column       `json:"columns"`
 	Rows      int            `json:"rows"`
-	IsExport  bool           `json:"is_export"`   // the file begins as the list's export does
-	FooterRow int            `json:"footer_line"` // of a total that is among the last rows, or 0
-	Presets   []Preset       `json:"presets"`
-	Settings
+	ShortRows int            `json:"short_rows"`
+	IsExport  bool           `json:"is_export"`         // the file begins as the list's export does
+	Refusal   string         `json:"refusal,omitempty"` // says why the file has no rows with the user's answers
+}
 
-	Position int  `json:"position"` // the number of rows that the current state has passed
-	Stored   int  `json:"stored"`
+// Target is what the table and the user's rights allowed at the last check.
+type Target struct {
+	HasStored bool     `json:"has_stored"` // the user sees rows
+	KeyFields []string `json:"key_fields"` // by which the user may update rows
+	MayUndo   bool     `json:"may_undo"`
+}
+
+// Counts are what a check begins again. After it, New, Changed, Equal and Skipped add up to the number of rows. The exception is that
+// New includes the equal rows if the user wants those.
+type Counts struct {
+	Position int `json:"position"` // the number of rows that the current state has passed
+
+	New      int  `json:"new"`
+	Changed  int  `json:"changed"`
+	Equal    int  `json:"equal"`
+	Changes  int  `json:"changes"`   // the values that the changed rows replace
 	Skipped  int  `json:"skipped"`   // rows with a problem
-	Late     int  `json:"late"`      // those of them that the check had found right
-	Problems int  `json:"problems"`  // a row can have several
+	Problems int  `json:"problems"`  // a row can have several, and several rows can share one
 	HasLinks bool `json:"has_links"` // rows refer to other rows of the file
-	ToRow    int  `json:"to_line"`   // of the last row that Storing has passed
+
+	Stored  int `json:"stored"` // rows that were added
+	Updated int `json:"updated"`
+	Late    int `json:"late"`    // skipped rows that the check had found right
+	ToRow   int `json:"to_line"` // of the last row that Storing has passed
+
+	Written   int  `json:"written"`    // the entries that an undo has to pass
+	IsOrdered bool `json:"is_ordered"` // see orderWritten
+	TakenBack int  `json:"taken_back"`
+	Kept      int  `json:"kept"` // rows that an undo has left as they are
+}
+
+// End returns the position at which the current state ends.
+func (imp Import) End() int {
+	if imp.State == Undoing {
+		return imp.Written
+	}
+	return imp.Rows
+}
+
+// AddsEqual reports whether the user wants the rows that equal stored ones.
+func (imp Import) AddsEqual() bool {
+	return imp.Answers[controlStored] == addAll
+}
+
+// CanUndo reports whether an import has ended with rows that its user can take back.
+func (imp Import) CanUndo() bool {
+	return imp.Written > 0 && (imp.State == Done || imp.State == Cancelled || imp.State == Stopped || imp.State == Undone && imp.Cause != "")
 }
 
 // Preset is the row to which a reference leads if the file has no cell for it, or an empty one.
@@ -148,9 +206,10 @@ func read(ctx context.Context, db statement.Querier, id string) (Import, error) 
 
 func readWhere(ctx context.Context, db statement.Querier, condition string, args ...any) ([]Import, error) {
 	type stored struct {
+		Resource string `db:"resource"`
 		Document string `db:"document"`
 	}
-	found, err := rows.ReadAll[stored](ctx, db, `SELECT document FROM csv_imports WHERE `+condition, args...)
+	found, err := rows.ReadAll[stored](ctx, db, `SELECT resource, document FROM csv_imports WHERE `+condition, args...)
 	if err != nil {
 		return nil, err
 	}
@@ -159,6 +218,12 @@ func readWhere(ctx context.Context, db statement.Querier, condition string, args
 		if err := json.Unmarshal([]byte(row.Document), &imports[i]); err != nil {
 			return nil, err
 		}
+		if imports[i].Resource != "" {
+			if err := imports[i].upgrade(row.Document); err != nil {
+				return nil, err
+			}
+		}
+		imports[i].Resource = row.Resource
 	}
 	return imports, nil
 }
@@ -173,10 +238,15 @@ func insert(ctx context.Context, tx *sql.Tx, imp Import) error {
 	return update(ctx, tx, imp)
 }
 
+// update leaves the list out of the document. During a deploy, 0.6 then does not find the import, whose answers it would drop.
 func update(ctx context.Context, tx *sql.Tx, imp Import) error {
+	imp.Resource = ""
 	document, err := json.Marshal(imp)
 	if err != nil {
 		return err
+	}
+	if imp.State == Undone { // the column is for the warning about a second import
+		imp.Stored = 0
 	}
 	const write = `UPDATE csv_imports SET expires = $2, step = $3, state = $4, stored = $5, document = $6 WHERE id = $1`
 	_, err = tx.ExecContext(ctx, write, imp.ID, imp.expires(), imp.Step, string(imp.State), imp.Stored, string(document))

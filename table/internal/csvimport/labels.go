@@ -1,8 +1,10 @@
 package csvimport
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -11,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/tidy"
 )
 
-// labelsPerCommit is the number of labels that prepare stores in one transaction.
+// labelsPerCommit is the number of labels that are stored in one transaction.
 const labelsPerCommit = 1000
 
 // label is the digests of a label as it is written, and without its case. A row that fits the first is preferred.
@@ -39,22 +41,18 @@ func (k targets) find(l label) []string {
 	return k[l[1]]
 }
 
-// prepare forgets an earlier check, and looks up all labels of the file. It reads the choices of each reference once, because a search
-// for each label would read them as often as the file has rows. A repeat starts again.
-func (r run) prepare(ctx context.Context) error {
-	if err := r.deleteAll(ctx, r.imp, targetTable, problemTable); err != nil {
+// prepareLabels looks up all labels of the file. It reads the choices of each reference once, because a search for each label would read
+// them as often as the file has rows.
+func (r run) prepareLabels(ctx context.Context) error {
+	references := r.references()
+	if len(references) == 0 {
+		return nil
+	}
+	offered, err := r.readChoices(ctx, references)
+	if err != nil {
 		return err
 	}
-	if references := r.references(); len(references) > 0 {
-		offered, err := r.readChoices(ctx, references)
-		if err != nil {
-			return err
-		}
-		if err := r.saveUsedLabels(ctx, references, offered); err != nil {
-			return err
-		}
-	}
-	return r.moveTo(ctx, r.imp, Checking)
+	return r.saveUsedLabels(ctx, references, offered)
 }
 
 // references returns those that have a column.
@@ -89,54 +87,94 @@ func (r run) readChoices(ctx context.Context, references []rows.ImportField) (ta
 	return offered, nil
 }
 
+// labelUse is where the file has a label that no single stored row has.
+type labelUse struct {
+	firstRow, count int
+}
+
+// useOf returns the digest under which a labelUse is kept, if several rows have the label.
+func useOf(field, title string) digest {
+	return digestOf("use", field, tidy.Words(title))
+}
+
+func (k targets) findUse(field, title string) (use labelUse) {
+	if stored := k[useOf(field, title)]; stored != nil {
+		_, _ = fmt.Sscan(stored[0], &use.firstRow, &use.count) // saveUsedLabels has written both
+	}
+	return use
+}
+
 // saveUsedLabels stores those of the offered labels that the file has. If rows can refer to rows of the file, it also stores their titles.
 func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, offered targets) error {
 	refersToFile := slices.ContainsFunc(references, func(f rows.ImportField) bool { return f.RefersToOwnTable })
-	used := targets{}
-	for position := 0; position < r.imp.Rows; {
-		p, err := r.readPiece(ctx, position)
-		if err != nil {
-			return err
+	unsaved, isSaved, unknown := targets{}, map[digest]bool{}, map[digest]labelUse{}
+	save := func(least int) error {
+		if len(unsaved) < least {
+			return nil
 		}
-		position += len(p.rows)
+		defer clear(unsaved)
+		return r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error { return r.saveTargets(ctx, tx, unsaved) })
+	}
+	note := func(row csvfile.Row, field, title string) {
+		l := labelOf(field, title)
+		for _, d := range l {
+			if ids := offered[d]; ids != nil && !isSaved[d] {
+				unsaved[d], isSaved[d] = ids, true
+			}
+		}
+		if len(offered.find(l)) != 1 && r.refusalOfRow(row) == "" {
+			use := unknown[useOf(field, title)]
+			unknown[useOf(field, title)] = labelUse{cmp.Or(use.firstRow, row.Number), use.count + 1}
+		}
+	}
+	err := r.eachPiece(ctx, func(p piece) error {
 		for _, row := range p.rows {
-			for _, d := range r.labelsOf(row, references) {
-				if ids := offered[d]; ids != nil {
-					used[d] = ids
-					delete(offered, d)
+			for _, f := range references {
+				if title := r.labelIn(row, f); title != "" {
+					note(row, f.Name, title)
 				}
 			}
-			if title := r.titleOf(row); refersToFile && title != "" {
-				used.addLabel(labelInFile(title), strconv.Itoa(row.Number))
+			if refersToFile && r.titleOf(row) != "" {
+				unsaved.addLabel(labelInFile(r.titleOf(row)), strconv.Itoa(row.Number))
 			}
 		}
-		if len(used) >= labelsPerCommit || position == r.imp.Rows {
-			if err := r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error { return r.saveTargets(ctx, tx, used) }); err != nil {
-				return err
-			}
-			clear(used)
+		return save(labelsPerCommit)
+	})
+	for d, use := range unknown {
+		if err == nil && use.count > 1 {
+			unsaved.add(d, fmt.Sprint(use.firstRow, use.count))
+			err = save(labelsPerCommit)
 		}
 	}
-	return nil
+	return cmp.Or(err, save(1))
 }
 
-// labelsOf returns the digests under which the references of a row can be found.
-func (r run) labelsOf(row csvfile.Row, references []rows.ImportField) []digest {
+// readLabels returns what prepareLabels has stored for some rows. Only the check needs the uses.
+func (r run) readLabels(ctx context.Context, some []csvfile.Row) (targets, error) {
 	var digests []digest
-	for _, f := range references {
-		if title := r.labelIn(row, f); title != "" {
-			stored, inFile := labelOf(f.Name, title), labelInFile(title)
-			digests = append(digests, stored[:]...)
-			if f.RefersToOwnTable {
+	for _, f := range r.references() {
+		isWanted := map[string]bool{"": true}
+		for _, row := range some {
+			title := r.labelIn(row, f)
+			if isWanted[title] {
+				continue
+			}
+			isWanted[title] = true
+			stored := labelOf(f.Name, title)
+			if digests = append(digests, stored[:]...); f.RefersToOwnTable {
+				inFile := labelInFile(title)
 				digests = append(digests, inFile[:]...)
+			}
+			if r.imp.State == Checking {
+				digests = append(digests, useOf(f.Name, title))
 			}
 		}
 	}
-	return digests
+	return r.readTargets(ctx, digests)
 }
 
 // labelIn returns a field's cell as a combobox would show it, or "" if it is empty.
-func (r run) labelIn(row csvfile.Row, f rows.ImportField) string {
+func (r reader) labelIn(row csvfile.Row, f rows.ImportField) string {
 	if text := r.textOf(row, f); text != "" {
 		return r.into.Title(f, text)
 	}

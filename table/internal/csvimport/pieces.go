@@ -4,12 +4,12 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
-// A piece ends with the row that reaches one of these limits. A batch has the rows of at most one piece.
+// A piece ends with the row that reaches one of these limits. A job checks or stores one piece.
 const (
 	pieceRows  = 250
 	pieceBytes = 256 << 10
@@ -25,18 +25,37 @@ type piece struct {
 }
 
 // readPiece returns the piece with the row at a position, which counts from 0.
-func (r run) readPiece(ctx context.Context, position int) (piece, error) {
+func readPiece(ctx context.Context, db statement.Querier, id string, position int) (p piece, err error) {
 	const read = `SELECT first_row, content FROM csv_import_pieces WHERE import_id = $1 AND first_row <= $2 ORDER BY first_row DESC LIMIT 1`
-	var p piece
-	var content []byte
-	err := r.db.QueryRowContext(ctx, read, r.imp.ID, position).Scan(&p.first, &content)
-	if errors.Is(err, sql.ErrNoRows) { // discard deletes the pieces from the first one on
+	err = statement.Each(ctx, db, read, []any{id, position}, func(result *sql.Rows) error {
+		var content []byte
+		if err := result.Scan(&p.first, &content); err != nil {
+			return err
+		}
+		return json.Unmarshal(content, &p.rows)
+	})
+	if err == nil && p.end() <= position { // discard has deleted it
 		return p, errOvertaken
 	}
-	if err != nil {
-		return p, err
+	return p, err
+}
+
+// end returns the position after a piece.
+func (p piece) end() int { return p.first + len(p.rows) }
+
+// eachPiece calls visit for all pieces of the file.
+func (r run) eachPiece(ctx context.Context, visit func(piece) error) error {
+	for position := 0; position < r.imp.Rows; {
+		p, err := readPiece(ctx, r.db, r.imp.ID, position)
+		if err == nil {
+			err = visit(p)
+		}
+		if err != nil {
+			return err
+		}
+		position = p.end()
 	}
-	return p, json.Unmarshal(content, &p.rows)
+	return nil
 }
 
 // pieceWriter divides rows into pieces, and stores those.

@@ -3,20 +3,14 @@ package csvimport
 import (
 	"context"
 	"database/sql"
-	"io"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-const (
-	problemsPerRead = 1000
-	selectProblems  = `SELECT line, number, head, cell, message FROM csv_import_problems WHERE import_id = $1 `
-)
+const selectProblems = `SELECT line, number, head, cell, message FROM csv_import_problems WHERE import_id = $1 `
 
 // Problem says what is wrong with a cell, or with a whole row if it has no head.
 type Problem struct {
@@ -54,40 +48,4 @@ func (r run) saveProblems(ctx context.Context, tx *sql.Tx, problems []Problem) e
 		values = append(values, []any{r.imp.ID, p.Row, p.Order, p.Head, p.Cell, p.Message})
 	}
 	return insertAll(ctx, tx, "csv_import_problems (import_id, line, number, head, cell, message)", values)
-}
-
-// readWrongRows returns the numbers of the rows from first to last that have a problem.
-func (r run) readWrongRows(ctx context.Context, first, last int) (map[int]bool, error) {
-	problems, err := rows.ReadAll[Problem](ctx, r.db, selectProblems+`AND line BETWEEN $2 AND $3`, r.imp.ID, first, last)
-	isWrong := map[int]bool{}
-	for _, p := range problems {
-		isWrong[p.Row] = true
-	}
-	return isWrong, err
-}
-
-// WriteProblems writes all problems of an import as a CSV file like an export. It keeps no connection to the database while it writes.
-func (e *Engine) WriteProblems(ctx context.Context, w io.Writer, into *rows.Importer, imp Import) error {
-	text := into.Dialect.AppendRow([]byte(csvfile.BOM), translated(into.Locale, ProblemHeads[:])...)
-	for last := (Problem{}); ; text = text[:0] {
-		const after = selectProblems + `AND (line, number) > ($2, $3) ORDER BY line, number LIMIT $4`
-		problems, err := rows.ReadAll[Problem](ctx, e.db, after, imp.ID, last.Row, last.Order, problemsPerRead)
-		if err != nil {
-			return err
-		}
-		for _, last = range problems {
-			text = into.Dialect.AppendRow(text, last.Row, last.Head, last.Cell, last.Message)
-		}
-		if _, err := w.Write(text); err != nil || len(problems) < problemsPerRead {
-			return err
-		}
-	}
-}
-
-func translated(l *locale.Locale, texts []string) []any {
-	cells := make([]any, len(texts))
-	for i, text := range texts {
-		cells[i] = l.Say(text)
-	}
-	return cells
 }

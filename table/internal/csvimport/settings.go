@@ -1,66 +1,30 @@
 package csvimport
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
-	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 
-	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
 // Settings are what the user can change before the import.
 type Settings struct {
-	Fields  []string `json:"fields"`  // for each column, or "" if it is left out
-	Dates   Notation `json:"dates"`   // of the columns whose cells do not show it
-	Numbers Notation `json:"numbers"` // likewise
+	Fields  []string          `json:"fields"`  // for each column, or "" if it is left out
+	Answers map[string]string `json:"answers"` // by the name of their Control; a guess that the user has not changed is no answer
 }
 
-// Question asks for the notation of the columns whose cells do not show it.
-type Question struct {
-	Name    string // of the field in Decision
-	Columns []string
-	Example string
-	Options []Notation
-	Answer  Notation
-}
-
-// Questions returns at most one question about dates and one about numbers, including those that have an answer.
-func (imp Import) Questions(into *rows.Importer) []Question {
-	dates := Question{Name: "dates", Options: []Notation{DayFirst, MonthFirst}, Answer: imp.Dates}
-	for _, column := range imp.columnsOf(into, locale.Date) {
-		dates.addIfUnclear(column.Head, column.Dates)
-	}
-	numbers := Question{Name: "numbers", Options: []Notation{DecimalPoint, DecimalComma}, Answer: imp.Numbers}
-	for _, column := range imp.columnsOf(into, locale.Number) {
-		numbers.addIfUnclear(column.Head, column.Numbers)
-	}
-	return slices.DeleteFunc([]Question{dates, numbers}, func(q Question) bool { return q.Example == "" })
-}
-
-func (q *Question) addIfUnclear(head string, clues Clues) {
-	if clues.needsAnswer() {
-		q.Columns, q.Example = append(q.Columns, head), cmp.Or(q.Example, clues.Unclear[0])
-	}
-}
-
-// columnsOf returns the columns that are matched to fields of a kind. Each has a head.
-func (imp Import) columnsOf(into *rows.Importer, kind locale.Kind) []Column {
-	fields := into.Fields()
-	var columns []Column
-	for i, column := range imp.Columns {
-		if f, ok := findField(fields, imp.Fields[i]); ok && f.Kind == kind {
-			column.Head = imp.ColumnName(into.Locale, i)
-			columns = append(columns, column)
-		}
-	}
-	return columns
+// changesRows reports whether the file must be divided again for other settings.
+func (s Settings) changesRows(other Settings) bool {
+	return slices.ContainsFunc([]string{controlEncoding, controlSeparator, controlHead, controlLast, controlTotals}, func(name string) bool {
+		return s.Answers[name] != other.Answers[name]
+	})
 }
 
 func findField(fields []rows.ImportField, name string) (rows.ImportField, bool) {
@@ -70,80 +34,122 @@ func findField(fields []rows.ImportField, name string) (rows.ImportField, bool) 
 	return rows.ImportField{}, false
 }
 
-// Lacks returns what the user has to do before the file can be checked, in sentences.
-func (imp Import) Lacks(into *rows.Importer) []string {
+// Lacks returns what the user has to do before the file can be checked, in sentences, apart from answering the questions of its controls.
+func (imp Import) Lacks(into *rows.Importer, controls Controls) []string {
+	if imp.Refusal != "" {
+		return []string{imp.Refusal}
+	}
+	if controls.Columns == nil {
+		return nil
+	}
 	var lacks []string
 	for _, f := range into.Fields() {
-		if f.IsRequired && !slices.Contains(imp.Fields, f.Name) && imp.presetOf(f.Name) == "" {
+		updates := strings.HasPrefix(controls.Stored.Value, updateBy) // only its new rows need all columns
+		if f.IsRequired && !updates && !slices.Contains(imp.Fields, f.Name) && imp.presetOf(f.Name) == "" {
 			lacks = append(lacks, into.Locale.Say(textChooseColumn, "{label}", f.Label))
 		}
 	}
 	if lacks == nil && strings.Join(imp.Fields, "") == "" {
 		lacks = append(lacks, into.Locale.Say(textChooseAnyField))
 	}
-	for _, q := range imp.Questions(into) {
-		if q.Answer == "" {
-			lacks = append(lacks, into.Locale.Say(textSayMeaning, "{example}", q.Example))
-		}
-	}
 	return lacks
 }
 
+// unanswered returns the questions and the lacks of an import.
+func (imp Import) unanswered(into *rows.Importer) []string {
+	controls := imp.Controls(into)
+	open := imp.Lacks(into, controls)
+	for _, c := range controls.All() {
+		if c.Question != "" {
+			open = append(open, c.Question)
+		}
+	}
+	return open
+}
+
 func (imp Import) firstState(into *rows.Importer) State {
-	if len(imp.Lacks(into)) > 0 {
+	if len(imp.unanswered(into)) > 0 {
 		return Asking
 	}
 	return Preparing
 }
 
-// Decision is the input of the form on the page of an import.
+// Decision is the input of the form on the page of an import. An empty field leaves its control as it is.
 type Decision struct {
-	Choice  string         `json:"choice"` // "check", "import" or "cancel"
+	Choice  string         `json:"choice"` // "check", "import", "cancel" or "undo"
 	Step    int            `json:"step"`   // that the page has shown
 	Columns []ColumnChoice `json:"columns"`
-	Dates   Notation       `json:"dates"`
-	Numbers Notation       `json:"numbers"`
+
+	Encoding  string `json:"encoding"`
+	Separator string `json:"separator"`
+	Head      string `json:"head"`
+	Last      string `json:"last"`
+	Totals    string `json:"totals"`
+	Short     string `json:"short"`
+	Stored    string `json:"stored"`
 }
 
-// ColumnChoice has the field that the user has chosen for a column.
+// ColumnChoice has the field that the user has chosen for a column, and the values of its controls.
 type ColumnChoice struct {
-	Field string `json:"field"`
+	Field   string `json:"field"`
+	Numbers string `json:"numbers"`
+	Unit    string `json:"unit"`
+	Dates   string `json:"dates"`
+	Years   string `json:"years"`
+	Zone    string `json:"zone"`
+	Words   string `json:"words"`
 }
 
-// Validate implements actors.Validator.
-func (d Decision) Validate(p *actors.Problems) {
-	p.Check("dates", slices.Contains([]Notation{"", DayFirst, MonthFirst}, d.Dates), "unknown", textChooseAnswer)
-	p.Check("numbers", slices.Contains([]Notation{"", DecimalPoint, DecimalComma}, d.Numbers), "unknown", textChooseAnswer)
+// values returns the fields by the names of their controls.
+func (d Decision) values() map[string]string {
+	values := map[string]string{
+		controlEncoding: d.Encoding, controlSeparator: d.Separator, controlHead: d.Head, controlLast: strings.TrimSpace(d.Last),
+		controlTotals: d.Totals, controlShort: d.Short, controlStored: d.Stored,
+	}
+	for i, c := range d.Columns {
+		for name, value := range map[string]string{"numbers": c.Numbers, "unit": c.Unit, "dates": c.Dates, "years": c.Years, "zone": c.Zone, "words": c.Words} {
+			values[columnControl(i, name)] = value
+		}
+	}
+	return values
 }
 
-// Decide cancels an import, starts it, or checks it again, in the transaction of a form whose rule has allowed that. It starts an import
-// only with the settings of the check that the user has seen. It reports whether it checks again although the user chose to import.
+// Decide cancels an import, starts it, checks it again or takes it back, in the transaction of a form whose rule has allowed that. It starts
+// an import only with the settings of the check that the user has seen. It reports whether it checks again although the user chose to import.
 func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, ref Ref, d Decision) (checksAgain bool, err error) {
 	imp, err := lock(ctx, tx, ref)
+	isUndone := imp.State == Undoing || imp.State == Undone
 	switch {
 	case err != nil:
 		return false, err
-	case d.Choice == "cancel" && (imp.State.IsWaiting() || imp.State.IsRunning()):
+	case d.Choice == "undo" && imp.CanUndo():
+		imp.State, imp.Cause = Undoing, "" // an undo that has stopped keeps its position
+		return false, e.advance(ctx, tx, imp)
+	case d.Choice == "cancel" && !isUndone && (imp.State.IsWaiting() || imp.State.IsRunning()):
 		return false, e.advance(ctx, tx, imp.in(Cancelled))
-	case d.Choice == "cancel", d.Choice == "import" && slices.Contains([]State{Storing, Linking, Done}, imp.State): // a second click
-		return false, nil
-	case !imp.State.IsWaiting() || d.Step != imp.Step || len(d.Columns) != len(imp.Columns):
+	case d.Choice == "cancel", d.Choice == "undo" && isUndone, d.Choice == "import" && slices.Contains([]State{Storing, Linking, Done}, imp.State):
+		return false, nil // a second click
+	case !imp.State.IsWaiting() || d.Step != imp.Step || d.Choice == "undo":
 		return false, actors.Reject("changed", into.Locale.Say(textChanged))
 	}
 	settings, err := d.settings(imp, into)
 	if err != nil {
 		return false, err
 	}
-	isUnchanged := slices.Equal(settings.Fields, imp.Fields) && settings.Dates == imp.Dates && settings.Numbers == imp.Numbers
+	isUnchanged := slices.Equal(settings.Fields, imp.Fields) && maps.Equal(settings.Answers, imp.Answers)
 	if isUnchanged && d.Choice == "import" && imp.State == Checked {
+		imp.Survey = csvfile.Survey{UsualCells: imp.Survey.UsualCells} // each batch stores the document again
 		return false, e.advance(ctx, tx, imp.in(Storing))
 	}
-	imp.Settings = settings
-	if lacks := imp.Lacks(into); isUnchanged && len(lacks) > 0 {
-		return false, actors.Reject("incomplete", strings.Join(lacks, " "))
+	changesRows := settings.changesRows(imp.Settings)
+	imp.Settings, imp.Counts = settings, Counts{}
+	if open := imp.unanswered(into); isUnchanged && len(open) > 0 {
+		return false, actors.Reject("incomplete", strings.Join(open, " "))
 	}
-	imp.Skipped, imp.Problems, imp.HasLinks = 0, 0, false
-	return d.Choice == "import", e.advance(ctx, tx, imp.in(imp.firstState(into)))
+	if imp.State = imp.firstState(into); changesRows {
+		imp.State = Reading
+	}
+	return d.Choice == "import", e.advance(ctx, tx, imp)
 }
 
 // lock is Find for a change. A batch that is being stored commits first.
@@ -158,11 +164,34 @@ func lock(ctx context.Context, tx *sql.Tx, ref Ref) (Import, error) {
 }
 
 func (d Decision) settings(imp Import, into *rows.Importer) (Settings, error) {
-	fields := into.Fields()
-	settings := Settings{Dates: cmp.Or(d.Dates, imp.Dates), Numbers: cmp.Or(d.Numbers, imp.Numbers)}
+	controls, values := imp.Controls(into), d.values()
+	settings := Settings{Fields: imp.Fields, Answers: map[string]string{}}
+	maps.Copy(settings.Answers, imp.Answers)
 	var problems actors.Problems
+	for _, c := range controls.All() {
+		if value := values[c.Name]; value != "" && (value != c.Value || c.Question != "") {
+			problems.Check(c.Name, c.has(value), "unknown", into.Locale.Say(textChooseAnswer))
+			settings.Answers[c.Name] = value
+		}
+	}
+	if controls.Columns == nil {
+		return settings, problems.Err()
+	}
+	if len(d.Columns) != len(imp.Columns) {
+		return settings, actors.Reject("changed", into.Locale.Say(textChanged))
+	}
+	fields := into.Fields()
+	settings.Fields = nil
 	for i, column := range d.Columns {
-		if name := fmt.Sprintf("columns.%d.field", i); column.Field != "" {
+		if column.Unit == answerLeave {
+			column.Field = ""
+		}
+		if column.Field != imp.Fields[i] { // these answers were about another field
+			maps.DeleteFunc(settings.Answers, func(name, _ string) bool {
+				return name == columnControl(i, "unit") || name == columnControl(i, "words")
+			})
+		}
+		if name := columnControl(i, "field"); column.Field != "" {
 			_, isKnown := findField(fields, column.Field)
 			problems.Check(name, isKnown, "unknown", into.Locale.Say(textChooseField))
 			problems.Check(name, !slices.Contains(settings.Fields, column.Field), "taken", into.Locale.Say(textFieldIsTaken))

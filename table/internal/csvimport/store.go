@@ -2,123 +2,138 @@ package csvimport
 
 import (
 	"context"
-	"database/sql"
+	"slices"
 	"strconv"
-	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// storeBatch stores the next rows that the check has found right. It skips and lists those that have become wrong since.
-func (r run) storeBatch(ctx context.Context) error {
-	entries, err := r.nextEntries(ctx)
-	if err != nil {
-		return err
-	}
-	wasWrong, err := r.readWrongRows(ctx, entries[0].Number, entries[len(entries)-1].Number)
-	if err != nil {
-		return err
-	}
-	return r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
-		next, ids, start := r.imp, targets{}, time.Now()
-		var problems []Problem
-		for _, e := range entries {
-			next.Position, next.ToRow = next.Position+1, e.Number
-			if wasWrong[e.Number] {
-				continue
-			}
-			id, refused, err := r.storeEntry(ctx, tx, e)
-			if err != nil {
-				return err
-			}
-			if len(refused) > 0 {
-				problems = append(problems, r.problemsOf(e.Row, refused)...)
-				next.Skipped, next.Late = next.Skipped+1, next.Late+1
-			} else if next.Stored++; next.HasLinks {
-				ids.add(storedRow(strconv.Itoa(e.Number)), id)
-			}
-			if time.Since(start) > batchTime {
-				break
-			}
-		}
-		next.Problems += len(problems)
-		if next.Position == next.Rows && next.HasLinks {
-			next = next.in(Linking)
-		} else if next.Position == next.Rows {
-			next = next.in(Done)
-		}
-		return r.saveBatch(ctx, tx, next, ids, problems)
-	})
+// rowsPerGroup is the number of rows that are added or taken back together. A batch can end only between two groups.
+const rowsPerGroup = 50
+
+// storer stores the rest of one piece.
+type storer struct {
+	run
+	piece    piece
+	verdicts plan
+	entries  map[int]entry // of the rows that are added or updated, by their numbers
+
+	singleUntil int // the position up to which rows are added one by one, because a group was refused
 }
 
-func (r run) storeEntry(ctx context.Context, tx *sql.Tx, e entry) (id string, refused []actors.Problem, err error) {
-	if len(e.Problems) > 0 { // a deploy has changed the rules
-		return "", e.Problems, nil
+// storePiece does with the next rows what the check has planned. It skips and lists those that have become wrong since.
+func (r run) storePiece(ctx context.Context) (err error) {
+	s := &storer{run: r, entries: map[int]entry{}}
+	if s.piece, err = readPiece(ctx, r.db, r.imp.ID, r.imp.Position); err != nil {
+		return err
 	}
-	return r.into.Insert(ctx, tx, e.ImportedRow)
+	if s.verdicts, err = readPlan(ctx, r.db, r.imp, s.piece); err != nil {
+		return err
+	}
+	isLeft := func(row csvfile.Row) bool {
+		return s.verdicts[row.Number].Action == Pass || s.verdicts[row.Number].Action == Skip
+	}
+	entries, err := r.decodeRows(ctx, slices.DeleteFunc(slices.Clone(s.piece.rows[r.imp.Position-s.piece.first:]), isLeft))
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		s.entries[e.Number] = e
+	}
+	after := Done
+	if r.imp.HasLinks {
+		after = Linking
+	}
+	return r.inBatches(ctx, s.piece.end(), after, s.storeNext)
+}
+
+// storeNext stores a group of new rows, or else one row.
+func (s *storer) storeNext(ctx context.Context, b *batch) error {
+	rest := s.piece.rows[b.next.Position-s.piece.first:]
+	passed, err := s.addGroup(ctx, b, rest)
+	if passed == 0 && err == nil {
+		passed, err = 1, s.storeRow(ctx, b, rest[0].Number)
+	}
+	if err != nil {
+		return err
+	}
+	b.next.Position, b.next.ToRow = b.next.Position+passed, rest[passed-1].Number
+	return nil
+}
+
+// addGroup returns the number of rows that it has passed. That is 0 if the next row has to be stored alone.
+func (s *storer) addGroup(ctx context.Context, b *batch, rest []csvfile.Row) (passed int, err error) {
+	if !s.into.InsertsInBulk() || b.next.Position < s.singleUntil {
+		return 0, nil
+	}
+	var numbers []int
+	var group []rows.ImportedRow
+	for ; passed < len(rest) && len(group) < rowsPerGroup; passed++ {
+		e, isStored := s.entries[rest[passed].Number]
+		if isStored && (s.verdicts[e.Number].Action == Update || len(e.Problems) > 0) {
+			break
+		}
+		if isStored {
+			numbers, group = append(numbers, e.Number), append(group, e.ImportedRow)
+		}
+	}
+	if len(group) == 0 {
+		return passed, nil
+	}
+	ids, err := s.into.InsertAll(ctx, b.tx, s.isPostgres, group)
+	if ids == nil {
+		s.singleUntil = b.next.Position + passed
+		return 0, err
+	}
+	for i, id := range ids {
+		s.noteStored(b, numbers[i], id, nil)
+	}
+	return passed, err
+}
+
+func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error) {
+	e, isStored := s.entries[number]
+	v := s.verdicts[number]
+	var before rows.Values
+	var refused []actors.Problem
+	switch {
+	case !isStored:
+		return nil
+	case v.Action == Update:
+		before, refused, err = s.into.Update(ctx, b.tx, v.ID, v.Version, e.ImportedRow, s.updated(e), e.linked())
+	case len(e.Problems) > 0: // a deploy has changed the rules
+		refused = e.Problems
+	default:
+		v.ID, refused, err = s.into.Insert(ctx, b.tx, e.ImportedRow)
+	}
+	if len(refused) > 0 {
+		s.skip(b, e, refused)
+		b.next.Late++
+	} else if err == nil {
+		s.noteStored(b, number, v.ID, before)
+	}
+	return err
+}
+
+// noteStored gets the earlier values of an updated row, and nil for an added one.
+func (s *storer) noteStored(b *batch, number int, id string, before rows.Values) {
+	if before == nil {
+		b.next.Stored++
+	} else {
+		b.next.Updated++
+	}
+	if s.imp.HasLinks {
+		b.targets.add(storedRow(strconv.Itoa(number)), id)
+	}
+	if s.imp.MayUndo && (before == nil || len(before) > 0 && s.into.CanRevert()) {
+		b.written = append(b.written, written{Row: number, Written: rows.Written{ID: id, Before: before}})
+	}
 }
 
 // storedRow returns the digest under which the id of the row with a number is kept.
 func storedRow(number string) digest {
 	return digestOf("stored line", number) // digests are stored, so the text stays
-}
-
-// linkBatch gives the next rows their references to other rows of the file, all of which are stored or skipped by now.
-func (r run) linkBatch(ctx context.Context) error {
-	entries, err := r.nextEntries(ctx)
-	if err != nil {
-		return err
-	}
-	var digests []digest
-	for _, e := range entries {
-		for _, l := range e.links {
-			digests = append(digests, storedRow(strconv.Itoa(e.Number)), storedRow(l.target))
-		}
-	}
-	ids, err := r.readTargets(ctx, digests)
-	if err != nil {
-		return err
-	}
-	return r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
-		next, start := r.imp, time.Now()
-		var problems []Problem
-		for _, e := range entries {
-			refused, err := r.linkEntry(ctx, tx, e, ids)
-			if err != nil {
-				return err
-			}
-			problems = append(problems, r.problemsOf(e.Row, refused)...)
-			if next.Position++; time.Since(start) > batchTime {
-				break
-			}
-		}
-		next.Problems += len(problems)
-		if next.Position == next.Rows {
-			next = next.in(Done)
-		}
-		return r.saveBatch(ctx, tx, next, nil, problems)
-	})
-}
-
-func (r run) linkEntry(ctx context.Context, tx *sql.Tx, e entry, ids targets) ([]actors.Problem, error) {
-	own := ids[storedRow(strconv.Itoa(e.Number))]
-	if own == nil {
-		return nil, nil
-	}
-	var problems []actors.Problem
-	for _, l := range e.links {
-		reason := r.say(textWasSkipped, "{line}", l.target)
-		if target := ids[storedRow(l.target)]; target != nil {
-			refused, err := r.into.Refer(ctx, tx, own[0], l.field, target[0])
-			if err != nil {
-				return nil, err
-			}
-			if len(refused) == 0 {
-				continue
-			}
-			reason = refused[0].Message
-		}
-		problems = append(problems, actors.Problem{Field: l.field, Message: r.say(textWithout) + " " + reason})
-	}
-	return problems, nil
 }

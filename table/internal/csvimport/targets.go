@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
 // valuesPerStatement limits the parameters of a statement, for which the driver of SQLite needs quadratic time.
@@ -56,7 +57,7 @@ func (r run) readTargets(ctx context.Context, digests []digest) (targets, error)
 		var wanted []string
 		for _, d := range some {
 			args = append(args, string(d))
-			wanted = append(wanted, parameters(len(args), 1))
+			wanted = append(wanted, "($"+strconv.Itoa(len(args))+")")
 		}
 		// With IN, PostgreSQL would read all targets of the import for each batch, because its statistics do not know them yet.
 		read, err := rows.ReadAll[stored](ctx, r.db, `
@@ -83,23 +84,11 @@ func insertAll(ctx context.Context, tx *sql.Tx, into string, values [][]any) err
 		return nil
 	}
 	for some := range slices.Chunk(values, valuesPerStatement/len(values[0])) {
-		var lists []string
-		var args []any
-		for _, row := range some {
-			lists, args = append(lists, parameters(len(args)+1, len(row))), append(args, row...)
-		}
-		if _, err := tx.ExecContext(ctx, "INSERT INTO "+into+" VALUES "+strings.Join(lists, ", ")+" ON CONFLICT DO NOTHING", args...); err != nil {
+		args := slices.Concat(some...)
+		lists := statement.Lists(len(args), len(values[0]))
+		if _, err := tx.ExecContext(ctx, "INSERT INTO "+into+" VALUES "+lists+" ON CONFLICT DO NOTHING", args...); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// parameters returns a list like ($2, $3, $4).
-func parameters(first, count int) string {
-	names := make([]string, count)
-	for i := range names {
-		names[i] = "$" + strconv.Itoa(first+i)
-	}
-	return "(" + strings.Join(names, ", ") + ")"
 }

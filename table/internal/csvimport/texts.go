@@ -1,13 +1,17 @@
 package csvimport
 
-import "github.com/lockstep-go/lockstep/internal/texts"
+import (
+	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+)
 
 // A file is refused with these.
 var (
 	textTooManyImports = texts.New("You have {count} imports that have not ended, in this list or in others. Confirm or cancel one first.")
 	textNoRows         = texts.New("This file has no rows below its head, which is in line {line}.")
 	textTooManyRows    = texts.New("This file has {count} rows, and the limit is {limit}. Divide it.")
-	textTooManyColumns = texts.New("This file has more than {limit} columns. Delete those that you do not need.")
+	textNoRowsUpTo     = texts.New("The table has no rows up to line {line}. Enter a later line as its last.")
 )
 
 // These are about the columns and the user's answers.
@@ -15,36 +19,114 @@ var (
 	textColumn         = texts.New("Column {letters}")
 	textChooseColumn   = texts.New("Choose the column for “{label}”, or add one to the file.")
 	textChooseAnyField = texts.New("Choose a field for at least one column.")
-	textSayMeaning     = texts.New("Say what {example} means.")
 	textChooseAnswer   = texts.New("Choose one of the answers.")
 	textChooseField    = texts.New("Choose one of the fields.")
 	textFieldIsTaken   = texts.New("Another column has this field.")
 	textChanged        = texts.New("This import was changed in another window. Look at it again.")
 	textReadAsKeys     = texts.New("The cells are read as the keys of records that are already stored.")
-	textShortYears     = texts.New("Years of two digits are read as 1950 to 2029.")
 	textSameHead       = texts.New("Another column has the same head.")
 	textOnlyExported   = texts.New("This column of the export cannot be imported.")
-	textReadAs         = texts.New("{example} is read as {meaning}.")
+	textWithoutTimes   = texts.New("This field holds a day, so the times are left out.")
+	textMixedNotations = texts.New("The cells have different notations, and each shows its own.")
 	textThousandths    = texts.New("{whole} and {fraction} thousandths")
 	textLongDate       = texts.New("{day} {month} {year}")
 )
 
-// These are the problems of a row, and the head of their table.
+// These are the controls for the whole file.
+var (
+	textEncoding      = texts.New("Encoding")
+	textAskEncoding   = texts.New("The file does not say how it writes special characters. Which spelling is right?")
+	textSeparator     = texts.New("Separator")
+	textHead          = texts.New("Head")
+	textAskHead       = texts.New("Which line has the names of the columns?")
+	textNoHead        = texts.New("No head")
+	textAllAreRecords = texts.New("All rows are records")
+	textLine          = texts.New("Line {line}")
+	textLast          = texts.New("Last line of the table")
+	textAskLast       = texts.New("The end of the file looks like a total or a footer. Where does the table end?")
+	textLeaveFrom     = texts.New("Leave out line {line} and all below it")
+	textKeepAll       = texts.New("Import all rows")
+	textTotals        = texts.New("Totals (lines {lines})")
+	textAskTotals     = texts.New("These lines have the sums of the rows above them: {lines}. Are they totals?")
+	textLeaveTotals   = texts.New("Leave them out")
+	textKeepTotals    = texts.New("Import them as records")
+	textShortRows     = texts.New("Rows with far fewer cells")
+	textSkipShort     = texts.New("List them as errors")
+	textKeepShort     = texts.New("Take the missing cells as empty")
+
+	textStoredRows      = texts.New("Rows that the list already has")
+	textSkipEqual       = texts.New("Skip equal rows")
+	textSkipEqualDetail = texts.New("No stored record is changed")
+	textAddAll          = texts.New("Add all rows")
+	textAddAllDetail    = texts.New("Equal ones are stored a second time")
+	textUpdateBy        = texts.New("Update records with the same “{label}”")
+	textUpdateByDetail  = texts.New("Only the columns of the file change, and other rows are added")
+
+	textAboveLeftOut  = texts.New("The text above line {line} is left out.")
+	textBelowLeftOut  = texts.New("The rows below line {line} are left out.")
+	textTotalsLeftOut = locale.NewPlural("1 total between the records is left out.", "{count} totals between the records are left out.")
+
+	textSeparators = map[rune]string{
+		',': texts.New("Commas"), ';': texts.New("Semicolons"), '\t': texts.New("Tabs"), '|': texts.New("Bars"),
+		csvfile.OneColumn: texts.New("One column"),
+	}
+)
+
+// These are the controls of a column.
+var (
+	textMeaning     = texts.New("{example} means")
+	textAskMeaning  = texts.New("What does {example} mean in “{column}”?")
+	textUnit        = texts.New("Unit")
+	textAskUnit     = texts.New("The head “{column}” may name another unit or currency than “{label}” has. How are its numbers stored?")
+	textStoredAs    = texts.New("{example} becomes {value}")
+	textLeaveColumn = texts.New("Leave the column out")
+	textYears       = texts.New("Years of two digits")
+	textAskYears    = texts.New("Which years do two digits mean in “{column}”, as in {example}?")
+	textYearRange   = texts.New("{first} to {last}")
+	textZone        = texts.New("Time zone")
+	textAskZone     = texts.New("“{column}” has times like {example}, and its field has no time zone. In which zone are they stored?")
+	textAsWritten   = texts.New("As they are written")
+	textNoValue     = texts.New("No value")
+	textZero        = texts.New("Zero")
+	textMistake     = texts.New("A mistake, so the row is skipped")
+	textThatText    = texts.New("Exactly this text")
+
+	// textUnits are for the numbers of places by which the decimal mark moves.
+	textUnits = []string{0: texts.New("Without a conversion"), 2: texts.New("Divided by 100"), 3: texts.New("Divided by 1,000")}
+
+	textNotations = map[Notation]string{
+		DayFirst:     texts.New("The day comes first"),
+		MonthFirst:   texts.New("The month comes first"),
+		YearFirst:    texts.New("The year comes first"),
+		DecimalPoint: texts.New("A point begins the decimals"),
+		DecimalComma: texts.New("A comma begins the decimals"),
+	}
+)
+
+// These are the problems of a row.
 var (
 	textShortened = texts.New("A spreadsheet has shortened this number, so digits are missing. " +
 		"Format the column as text, and enter it again.")
-	textOneOf       = texts.New("Enter one of these: {values}.")
-	textTooWide     = texts.New("This row has more cells than the head. A cell that contains the separator needs quotation marks around it.")
-	textRepeatsHead = texts.New("This row repeats the head.")
-	textTotal       = texts.New("This row looks like a total or a footer. If it is a record, add it in the list.")
-	textFooter      = texts.New("This row looks like a footer, because it follows the last total. If it is a record, move it above that total.")
-	textUnknownKey  = texts.New("No stored record that you can choose has this key. If the column has names, give it the head “{label}”.")
-	textSeveral     = texts.New("Several records have this name, so it is not clear which one is meant.")
-	textUnknownName = texts.New("No record that you can choose has this name. Correct it, or add that record first.")
-	textTakenInFile = texts.New("Line {line} already has this value.")
-	textWithout     = texts.New("The row was imported without this value.")
-	textWasSkipped  = texts.New("Line {line} was skipped.")
+	textOneOf         = texts.New("Enter one of these: {values}.")
+	textTooWide       = texts.New("This row has more cells than the head. A cell that contains the separator needs quotation marks around it.")
+	textRepeatsHead   = texts.New("This row repeats the head.")
+	textTooShort      = texts.New("This row has far fewer cells than the others. Quotation marks around the whole row may have joined them.")
+	textFooter        = texts.New("This row looks like a total or a footer. If it is a record, add it in the list.")
+	textLostCharacter = texts.New("A character of this cell is lost. Choose another encoding, or type the cell again.")
+	textRowsHaveIt    = texts.New("{count} rows have it.")
+	textUnknownKey    = texts.New("No stored record that you can choose has this key. If the column has names, give it the head “{label}”.")
+	textSeveral       = texts.New("Several records have this name, so it is not clear which one is meant.")
+	textUnknownName   = texts.New("No record that you can choose has this name. Correct it, or add that record first.")
+	textTakenInFile   = texts.New("Line {line} already has this value.")
+	textWithout       = texts.New("The row was imported without this value.")
+	textWasSkipped    = texts.New("Line {line} was skipped.")
+)
 
-	// ProblemHeads are the names of a Problem's row, head, cell and message.
-	ProblemHeads = [4]string{texts.New("Line"), texts.New("Column"), texts.New("Value"), texts.New("Error")}
+var textLineHead, textRecordHead = texts.New("Line"), texts.New("Record")
+
+// These are the heads of the lists. Each begins with that of a row's number.
+var (
+	ProblemHeads = []string{textLineHead, texts.New("Column"), texts.New("Value"), texts.New("Error")}
+	ChangeHeads  = []string{textLineHead, textRecordHead, texts.New("Field"), texts.New("Stored value"), texts.New("New value")}
+	KeptHeads    = []string{textLineHead, textRecordHead, texts.New("Reason")}
 )

@@ -4,7 +4,10 @@ import (
 	"context"
 	"crypto/rand"
 	"database/sql"
+	"errors"
 	"io"
+	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,17 +17,14 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// The limits of a file. That of its size is a tag of the form.
-const (
-	MaxRows    = 500_000
-	MaxColumns = 200
-)
+// MaxRows limits a file. The limit of its size is a tag of the form.
+const MaxRows = 500_000
 
 // maxOpen limits the files that one user has in the database.
 const maxOpen = 10
 
-// maxFooterRows is the length of a footer, which is a total and the notes below it.
-const maxFooterRows = 4
+// maxShownTotals limits the lines that a question names.
+const maxShownTotals = 8
 
 // Upload copies a file into the database, matches its columns, and starts the check unless the user has to answer first. imp has the
 // Ref without an ID, the list, the presets, and the name and digest of the file. The error is a *csvfile.Refusal if the file is at fault.
@@ -32,30 +32,41 @@ func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, co
 	if err := e.checkOpenImports(ctx, into.Locale, imp.UserID); err != nil {
 		return "", err
 	}
-	heads := headsOf(into)
-	file, err := csvfile.Open(content, heads)
+	fromStart := func() io.Reader { return &rewound{ReadSeeker: content} }
+	file, err := openFile(fromStart, into, csvfile.Choice{})
 	if err != nil {
 		return "", err
 	}
-	if err := checkSize(into.Locale, file); err != nil {
-		return "", err
-	}
-	imp.ID, imp.State, imp.Format, imp.Rows = rand.Text(), Uploading, file.Format, file.Count
+	imp.ID, imp.State = rand.Text(), Uploading
 	if err := e.write(ctx, func(ctx context.Context, tx *sql.Tx) error { return insert(ctx, tx, imp) }); err != nil {
 		return "", err
 	}
-	if imp.Columns, imp.FooterRow, err = e.copyRows(ctx, into.Dialect, imp, file); err != nil {
+	if err := e.saveFile(ctx, imp, fromStart()); err != nil {
 		return "", err
 	}
-	imp.Fields = heads.match(imp.Columns)
-	if imp.IsExport = isExport(file, into); imp.IsExport {
-		imp.Numbers = imp.notationOfExport(into)
+	return imp.ID, e.divide(ctx, into, imp, file)
+}
+
+// rewound seeks the start before its first read.
+type rewound struct {
+	io.ReadSeeker
+	hasBegun bool
+}
+
+func (r *rewound) Read(buffer []byte) (int, error) {
+	if !r.hasBegun {
+		r.hasBegun = true
+		if _, err := r.Seek(0, io.SeekStart); err != nil {
+			return 0, err
+		}
 	}
-	return imp.ID, e.moveTo(ctx, imp, imp.firstState(into))
+	return r.ReadSeeker.Read(buffer)
 }
 
 func (e *Engine) checkOpenImports(ctx context.Context, l *locale.Locale, userID string) error {
-	const count = `SELECT count(*) FROM csv_imports WHERE user_id = $1 AND state NOT IN ('uploading', 'done', 'cancelled', 'stopped', 'expired')`
+	const count = `
+		SELECT count(*) FROM csv_imports
+		WHERE user_id = $1 AND state NOT IN ('uploading', 'done', 'undoing', 'undone', 'cancelled', 'stopped', 'expired')`
 	var open int
 	if err := e.db.QueryRowContext(ctx, count, userID).Scan(&open); err != nil {
 		return err
@@ -66,64 +77,104 @@ func (e *Engine) checkOpenImports(ctx context.Context, l *locale.Locale, userID 
 	return nil
 }
 
-func checkSize(l *locale.Locale, file *csvfile.File) error {
-	switch {
+func openFile(content func() io.Reader, into *rows.Importer, chosen csvfile.Choice) (*csvfile.File, error) {
+	file, err := csvfile.Open(content, headsOf(into), chosen)
+	switch l := into.Locale; {
+	case err != nil:
 	case file.Count == 0:
-		return csvfile.Refuse(textNoRows, "{line}", strconv.Itoa(file.HeadRow))
+		err = csvfile.Refuse(textNoRows, "{line}", strconv.Itoa(file.HeadRow))
 	case file.Count > MaxRows:
-		return csvfile.Refuse(textTooManyRows, "{count}", l.Count(file.Count), "{limit}", l.Count(MaxRows))
-	case len(withoutBlankEnd(file.Head)) > MaxColumns:
-		return csvfile.Refuse(textTooManyColumns, "{limit}", l.Count(MaxColumns))
+		err = csvfile.Refuse(textTooManyRows, "{count}", l.Count(file.Count), "{limit}", l.Count(MaxRows))
 	}
-	return nil
+	return file, err
 }
 
-// withoutBlankEnd removes the empty cells with which a spreadsheet fills a row.
-func withoutBlankEnd(cells []string) []string {
-	for len(cells) > 0 && csvfile.IsBlank(cells[len(cells)-1]) {
-		cells = cells[:len(cells)-1]
+// readAgain reads the file with the user's answers. If that fails, the user can change them. A repeat starts again.
+func (r run) readAgain(ctx context.Context) error {
+	if err := r.deleteAll(ctx, r.imp, allPieces); err != nil {
+		return err
 	}
-	return cells
+	imp := r.imp
+	file, err := openFile(r.storedFile(ctx, imp.ID), r.into, imp.choice())
+	if refusal, ok := errors.AsType[*csvfile.Refusal](err); ok {
+		imp.Format, imp.Survey, imp.Rows, imp.Refusal = file.Format, file.Survey, 0, refusal.In(r.into.Locale)
+		return r.moveTo(ctx, imp.in(Asking))
+	}
+	if err != nil {
+		return err
+	}
+	if file.Separator != imp.Format.Separator || file.HeadRow != imp.Format.HeadRow { // the other answers were about another table
+		maps.DeleteFunc(imp.Answers, func(name, _ string) bool { return name == controlTotals || strings.HasPrefix(name, "columns.") })
+	}
+	return r.divide(ctx, r.into, imp, file)
 }
 
-// copyRows stores the rows in pieces. It returns what it has learned of their columns, and the row at which a footer begins, or 0.
-func (e *Engine) copyRows(ctx context.Context, d *csvfile.Dialect, imp Import, file *csvfile.File) (columns []Column, footerRow int, err error) {
-	columns = newColumns(d, file.Head[:min(len(file.Head), MaxColumns)])
-	pieces := pieceWriter{engine: e, imp: imp}
+// divide stores the records of a file in pieces, matches its columns, and moves the import to its first state.
+func (e *Engine) divide(ctx context.Context, into *rows.Importer, imp Import, file *csvfile.File) (err error) {
+	before := imp.Columns
+	imp.Layout = Layout{
+		Format: file.Format, Survey: file.Survey, Totals: len(file.Totals), Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
+	}
+	imp.Survey.Totals = file.Totals[:min(len(file.Totals), maxShownTotals)]
+	if err := e.copyRecords(ctx, into.Dialect, &imp, file); err != nil {
+		return err
+	}
+	if imp.Rows == 0 {
+		imp.Refusal = into.Locale.Say(textNoRowsUpTo, "{line}", strconv.Itoa(imp.lastRow()))
+	}
+	imp.Fields = headsOf(into).rematch(imp.Columns, before, imp.Fields)
+	if imp.Target, err = e.readTarget(ctx, into, imp.Ref); err != nil {
+		return err
+	}
+	return e.moveTo(ctx, imp.in(imp.firstState(into)))
+}
+
+// copyRecords also counts the rows, and lets the columns learn from them.
+func (e *Engine) copyRecords(ctx context.Context, d *csvfile.Dialect, imp *Import, file *csvfile.File) error {
+	pieces, last := pieceWriter{engine: e, imp: *imp}, imp.lastRow()
+	width := max(len(file.Head), file.UsualCells)
 	for row, err := range file.Rows() {
 		if err != nil {
-			return nil, 0, err
+			return err
 		}
-		if len(row.Cells) <= file.Width { // in a wider row, a separator inside of a cell may have shifted the others
-			row.Cells = withoutBlankEnd(row.Cells)
+		if _, isTotal := slices.BinarySearch(file.Totals, row.Number); row.Number > last || isTotal && imp.Answers[controlTotals] != answerKeep {
+			continue
 		}
-		if file.Count-pieces.count <= maxFooterRows && isTotal(row) {
-			footerRow = row.Number
+		if len(row.Cells) <= width { // in a wider row, a separator inside of a cell may have shifted the others
+			row.Cells = csvfile.WithoutBlankEnd(row.Cells, len(imp.Columns))
 		}
-		for i, cell := range row.Cells[:min(len(row.Cells), len(columns))] {
-			columns[i].observe(d, cell)
+		if imp.isShort(row) {
+			imp.ShortRows++
+		}
+		if len(row.Cells) <= len(imp.Columns) && !imp.repeatsHead(row) {
+			for i, cell := range row.Cells {
+				imp.Columns[i].observe(d, cell)
+			}
 		}
 		if err := pieces.add(ctx, row); err != nil {
-			return nil, 0, err
+			return err
 		}
 	}
-	return columns, footerRow, pieces.flush(ctx)
+	imp.Rows = pieces.count
+	return pieces.flush(ctx)
+}
+
+// lastRow returns the number of the row with which the table ends.
+func (imp Import) lastRow() int {
+	switch {
+	case imp.Answers[controlLast] != "":
+		return whole(imp.Answers[controlLast])
+	case imp.Survey.FooterRow > 0:
+		return imp.Survey.FooterRow - 1
+	case len(imp.Survey.End) > 0:
+		return imp.Survey.End[len(imp.Survey.End)-1].Number
+	}
+	return math.MaxInt
 }
 
 // isExport reports whether a file begins exactly as the list's export does.
 func isExport(file *csvfile.File, into *rows.Importer) bool {
 	hasSeparator := file.Separator == into.Dialect.Separator || file.Separator == csvfile.OneColumn
 	isSameHead := func(inFile, exported string) bool { return into.Dialect.Unguard(inFile) == exported }
-	return file.HasBOM && file.Encoding == "UTF-8" && file.HeadRow == 1 && hasSeparator && slices.EqualFunc(file.Head, into.Exported(), isSameHead)
-}
-
-// notationOfExport returns how an export writes numbers, or "" if the file has a number that no export has, such as 1,200 in English.
-func (imp Import) notationOfExport(into *rows.Importer) Notation {
-	own := Notation(into.Locale.DecimalMark)
-	for _, column := range imp.columnsOf(into, locale.Number) {
-		if slices.ContainsFunc(column.Numbers.Unclear, func(cell string) bool { return !strings.Contains(cell, string(own)) }) {
-			return ""
-		}
-	}
-	return own
+	return file.HasBOM && file.Encoding == csvfile.UTF8 && file.HeadRow == 1 && hasSeparator && slices.EqualFunc(file.Head, into.Exported(), isSameHead)
 }

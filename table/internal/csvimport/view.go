@@ -3,16 +3,16 @@ package csvimport
 import (
 	"context"
 	"database/sql"
-	"slices"
-	"strings"
 
-	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 const (
-	maxRecent       = 20
-	problemsPerPage = 25
+	maxRecent   = 20
+	rowsPerPage = 25
+	// maxListed is the number of characters after which a Listing cuts a cell. The download has the whole.
+	maxListed = 400
 )
 
 // Address is the parameter of ReadView. It repeats the fields of Ref, because livequery.Query.Key finds none in an embedded struct.
@@ -22,11 +22,13 @@ type Address struct {
 	Scope    string `json:"scope"`
 	ID       string `json:"import_id"`
 	Page     int    `json:"page"` // of the problems
+
+	RecordPage int `json:"record_page,omitempty"` // of View.Records
 }
 
-// At returns the address of a page of the import's problems.
-func (r Ref) At(page int) Address {
-	return Address{Resource: r.Resource, UserID: r.UserID, Scope: r.Scope, ID: r.ID, Page: page}
+// At returns the address of the import with a page of each of its lists.
+func (r Ref) At(page, recordPage int) Address {
+	return Address{Resource: r.Resource, UserID: r.UserID, Scope: r.Scope, ID: r.ID, Page: page, RecordPage: recordPage}
 }
 
 // Ref returns the import at the address.
@@ -39,59 +41,83 @@ type View struct {
 	Recent []Import
 
 	Import
-	WasImported bool      // another import has stored rows of the same file in the same list
-	Listed      []Problem // one page of them
-	Pages       rows.Position
+	WasImported bool // another import has stored rows of the same file in the same list
+	Samples     []Sample
+	Errors      Listing
+	Records     Listing // the changes before the import, or the kept rows after its undo
 }
 
-// ReadView is the function of a live query of the tables csv_imports and csv_import_problems.
+// Listing is one page of a list. The cells of its rows are short.
+type Listing struct {
+	Rows  []csvfile.Row
+	Pages rows.Position
+}
+
+func newListing(page, total int) (l Listing, skipped int) {
+	l.Pages = rows.Position{Number: min(max(page, 1), (total-1)/rowsPerPage+1), PerPage: rowsPerPage, Total: total}
+	return l, (l.Pages.Number - 1) * rowsPerPage
+}
+
+// ReadView is the function of a live query of the table csv_imports. Each change of the other tables also changes that one.
 func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
 	if at.ID == "" {
 		const recent = `user_id = $1 AND resource = $2 AND scope = $3 AND state NOT IN ('uploading', 'expired') ORDER BY created DESC LIMIT $4`
 		v.Recent, err = readWhere(ctx, tx, recent, at.UserID, at.Resource, at.Scope, maxRecent)
+		for i := range v.Recent {
+			v.Recent[i].Layout = Layout{}
+		}
 		return v, err
 	}
 	if v.Import, err = Find(ctx, tx, at.Ref()); err != nil || v.State.IsRunning() {
 		return v, err
 	}
-	const earlier = `
-		SELECT EXISTS (SELECT 1 FROM csv_imports WHERE digest = $1 AND resource = $2 AND scope = $3 AND id <> $4 AND (stored > 0 OR state = 'storing'))`
-	if err := tx.QueryRowContext(ctx, earlier, v.Digest, v.Resource, v.Scope, v.ID).Scan(&v.WasImported); err != nil || v.Problems == 0 {
+	if v.Errors, err = readErrors(ctx, tx, v.Import, at.Page); err != nil {
 		return v, err
 	}
-	v.Pages = rows.Position{Number: min(max(at.Page, 1), (v.Problems-1)/problemsPerPage+1), PerPage: problemsPerPage, Total: v.Problems}
-	const page = selectProblems + `ORDER BY line, number LIMIT $2 OFFSET $3`
-	v.Listed, err = rows.ReadAll[Problem](ctx, tx, page, v.ID, problemsPerPage, (v.Pages.Number-1)*problemsPerPage)
+	if !v.State.IsWaiting() {
+		v.Records, err = readListing(ctx, tx, v.ID, keptList, at.RecordPage, v.Kept)
+		return v, err
+	}
+	if v.Records, err = readListing(ctx, tx, v.ID, changeList, at.RecordPage, v.Changes); err != nil {
+		return v, err
+	}
+	if v.Samples, err = readSamples(ctx, tx, v.Import); err != nil {
+		return v, err
+	}
+	const earlier = `
+		SELECT EXISTS (SELECT 1 FROM csv_imports WHERE digest = $1 AND resource = $2 AND scope = $3 AND id <> $4 AND (stored > 0 OR state = 'storing'))`
+	err = tx.QueryRowContext(ctx, earlier, v.Digest, v.Resource, v.Scope, v.ID).Scan(&v.WasImported)
 	return v, err
 }
 
-// Remark returns what the user should know about the column at an index: why it is left out, or how its unclear cells are read.
-func (imp Import) Remark(index int, into *rows.Importer) string {
-	h, column, l := headsOf(into), imp.Columns[index], into.Locale
-	isSame := func(name string) bool { return caseless(name) == caseless(column.Head) }
-	f, isMatched := findField(imp.withKeys(h.fields), imp.Fields[index])
-	switch {
-	case f.HasKeys:
-		return l.Say(textReadAsKeys)
-	case isMatched && f.Kind == locale.Date && column.Dates.HasShortYears:
-		return strings.TrimSpace(column.Dates.remark(l) + " " + l.Say(textShortYears))
-	case isMatched && f.Kind == locale.Date:
-		return column.Dates.remark(l)
-	case isMatched && f.Kind == locale.Number:
-		return column.Numbers.remark(l)
-	case isMatched, column.Head == "":
-		return ""
-	case len(slices.DeleteFunc(slices.Clone(imp.Columns), func(c Column) bool { return !isSame(c.Head) })) > 1:
-		return l.Say(textSameHead)
-	case slices.ContainsFunc(h.exported, isSame) && !slices.ContainsFunc(h.fields, func(f rows.ImportField) bool { return isSame(f.Label) }):
-		return l.Say(textOnlyExported)
+func readErrors(ctx context.Context, tx *sql.Tx, imp Import, page int) (Listing, error) {
+	if imp.Problems == 0 {
+		return Listing{}, nil
 	}
-	return ""
+	l, skipped := newListing(page, imp.Problems)
+	problems, err := rows.ReadAll[Problem](ctx, tx, selectProblems+`ORDER BY line, number LIMIT $2 OFFSET $3`, imp.ID, rowsPerPage, skipped)
+	for _, p := range problems {
+		l.Rows = append(l.Rows, csvfile.Row{Number: p.Row, Cells: []string{p.Head, p.Cell, p.Message}})
+	}
+	return l, err
 }
 
-func (c Clues) remark(l *locale.Locale) string {
-	if len(c.Unclear) == 0 || c.needsAnswer() {
-		return ""
+func readListing(ctx context.Context, tx *sql.Tx, id string, k kind, page, total int) (Listing, error) {
+	if total == 0 {
+		return Listing{}, nil
 	}
-	return l.Say(textReadAs, "{example}", c.Unclear[0], "{meaning}", Readings(l, c.Unclear[0])[c.Seen[0]])
+	l, skipped := newListing(page, total)
+	for len(l.Rows) < rowsPerPage {
+		part, err := readFrom[csvfile.Row](ctx, tx, id, k, skipped+len(l.Rows))
+		if len(part) == 0 || err != nil {
+			return l, err
+		}
+		for _, row := range part[:min(len(part), rowsPerPage-len(l.Rows))] {
+			for i, cell := range row.Cells {
+				row.Cells[i] = cutAfter(cell, maxListed)
+			}
+			l.Rows = append(l.Rows, row)
+		}
+	}
+	return l, nil
 }

@@ -20,6 +20,7 @@ type List struct {
 	RowsOfUser  func(ctx context.Context, scope string) *rows.Importer // has what the context's user sees
 	ScopeOf     func(*http.Request) string
 	May         func(ctx context.Context, scope string) error
+	Rights      map[csvimport.Right]func(ctx context.Context, scope string) error // denies those that it lacks
 	Parents     []Parent
 	Query       *livequery.Query[csvimport.Address, csvimport.View]
 
@@ -41,6 +42,14 @@ func NewList(l List) *List {
 // Rule returns the rule of the live query. The function returns the id of the signed-in user.
 func (l *List) Rule(userID func(context.Context) string) actors.Rule {
 	return l.Query.Readers(func(ctx context.Context, at csvimport.Address) error { return l.allow(ctx, userID(ctx), at.Ref()) })
+}
+
+// Allow asks the rule of a further right.
+func (l *List) Allow(ctx context.Context, scope string, right csvimport.Right) error {
+	if l.Rights[right] == nil {
+		return actors.ErrUnauthorized
+	}
+	return l.Rights[right](ctx, scope)
 }
 
 // allow lets only the user who has uploaded a file see its import.

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -43,7 +44,7 @@ var (
 
 // FormRules returns the rules of the forms. They ask the rule of the list whose route has got the request.
 func FormRules() []actors.Rule {
-	return []actors.Rule{web.Senders(uploadForm, maySend[upload]), web.Senders(decisionForm, maySend[csvimport.Decision])}
+	return []actors.Rule{web.Senders(uploadForm, maySend[upload]), web.Senders(decisionForm, mayDecide)}
 }
 
 // pagesKey is the key of the *Pages in the context of their forms.
@@ -56,6 +57,14 @@ func maySend[In any](r *http.Request, _ In) error {
 	}
 	_, err := p.allowedRef(r)
 	return err
+}
+
+func mayDecide(r *http.Request, d csvimport.Decision) error {
+	if err := maySend(r, d); err != nil || d.Choice != "undo" {
+		return err
+	}
+	p := r.Context().Value(pagesKey{}).(*Pages)
+	return p.Allow(r.Context(), p.ScopeOf(r), csvimport.MayUndo)
 }
 
 // Pages has the handlers of one list's import.
@@ -80,7 +89,10 @@ func (p *Pages) Routes(list string) map[string]http.Handler {
 		"GET " + one:    p.Live.Page(p.showImport),
 		"POST " + one: p.provide(web.Write(p.Live, decisionForm, p.decide,
 			web.Answer{Stay: true, Again: p.showImport, FlashFrom: web.Result(p.flashOfDecision)})),
-		"GET " + one + "/errors.csv": http.HandlerFunc(p.sendProblems),
+		"GET " + one + "/errors.csv":  p.download("errors.csv", p.Engine.WriteProblems),
+		"GET " + one + "/skipped.csv": p.download("skipped.csv", p.Engine.WriteSkipped),
+		"GET " + one + "/changes.csv": p.download("changes.csv", p.Engine.WriteChanges),
+		"GET " + one + "/kept.csv":    p.download("kept.csv", p.Engine.WriteKept),
 	}
 }
 
@@ -172,7 +184,7 @@ func (p *Pages) upload(_ http.ResponseWriter, r *http.Request, in upload) (strin
 	}
 	defer func() { _ = content.Close() }() // it was only read
 	imp.Name, imp.Digest = in.File.Name, in.File.Digest
-	into := p.Rows(imp.Scope)
+	into := p.RowsOfUser(ctx, imp.Scope)
 	id, err := p.Engine.Upload(ctx, into, imp, content)
 	if refusal, ok := errors.AsType[*csvfile.Refusal](err); ok {
 		return "", actors.RejectField("file", "unreadable", refusal.In(into.Locale))
@@ -185,8 +197,11 @@ func (p *Pages) showImport(r *http.Request) (templ.Component, error) {
 	if err != nil {
 		return nil, err
 	}
-	page, _ := strconv.Atoi(web.PageURL(r).Query().Get("page")) // any other text is the first page
-	return p.importPage(p.wordingIn(imp.Scope), imp, page), nil
+	page := func(parameter string) int {
+		number, _ := strconv.Atoi(web.PageURL(r).Query().Get(parameter)) // any other text is the first page
+		return number
+	}
+	return p.importPage(p.wordingIn(imp.Scope), imp, imp.At(page(errorPage), page(recordPage))), nil
 }
 
 func (p *Pages) find(r *http.Request) (csvimport.Import, error) {
@@ -218,17 +233,19 @@ func (p *Pages) flashOfDecision(r *http.Request, checksAgain bool) string {
 	return ""
 }
 
-func (p *Pages) sendProblems(w http.ResponseWriter, r *http.Request) {
-	imp, err := p.find(r)
-	if err != nil {
-		p.Live.Page(func(*http.Request) (templ.Component, error) { return nil, err }).ServeHTTP(w, r)
-		return
-	}
-	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-	w.Header().Set("Content-Disposition", `attachment; filename="errors.csv"`)
-	w.Header().Set("Cache-Control", "no-store")
-	if err := p.Engine.WriteProblems(r.Context(), w, p.Rows(imp.Scope), imp); err != nil && r.Context().Err() == nil {
-		slog.Error("send the errors of an import", "error", err)
-		panic(http.ErrAbortHandler) // makes the browser report a broken download
-	}
+func (p *Pages) download(name string, write func(context.Context, io.Writer, *rows.Importer, csvimport.Import) error) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		imp, err := p.find(r)
+		if err != nil {
+			p.Live.Page(func(*http.Request) (templ.Component, error) { return nil, err }).ServeHTTP(w, r)
+			return
+		}
+		w.Header().Set("Content-Type", "text/csv; charset=utf-8")
+		w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
+		w.Header().Set("Cache-Control", "no-store")
+		if err := write(r.Context(), w, p.Rows(imp.Scope), imp); err != nil && r.Context().Err() == nil {
+			slog.Error("send a file of an import", "file", name, "error", err)
+			panic(http.ErrAbortHandler) // makes the browser report a broken download
+		}
+	})
 }

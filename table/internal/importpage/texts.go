@@ -2,7 +2,6 @@ package importpage
 
 import (
 	"github.com/lockstep-go/lockstep/internal/texts"
-	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
 )
@@ -11,7 +10,7 @@ import (
 var (
 	textWindowTitle = texts.New("Import · {list}")
 	textImport      = texts.New("Import")
-	textInvitation  = texts.New("Choose a CSV file with a row of column names. You will see what happens before anything is imported.")
+	textInvitation  = texts.New("Choose a CSV file, best with a row of column names. You will see what happens before anything is imported.")
 	textRequired    = texts.New("Required columns")
 	textOptional    = texts.New("Optional columns")
 	textPreset      = texts.New("Rows with nothing in “{label}” get “{value}”.")
@@ -27,16 +26,19 @@ var (
 
 // These are the headings of an import.
 var (
-	textImportOf  = texts.New("Import of “{name}”")
-	textAsking    = texts.New("Your answer is needed")
-	textChecking  = texts.New("Checking the file…")
-	textNoneFit   = texts.New("No row can be imported")
-	textStoring   = texts.New("Importing…")
-	textLinking   = texts.New("Linking the rows to each other…")
-	textReady     = locale.NewPlural("Ready to import 1 row", "Ready to import {count} rows")
-	textDone      = locale.NewPlural("Imported 1 row", "Imported {count} rows")
-	textCancelled = locale.NewPlural("Cancelled after 1 row", "Cancelled after {count} rows")
-	textStopped   = locale.NewPlural("Stopped after 1 row", "Stopped after {count} rows")
+	textImportOf   = texts.New("Import of “{name}”")
+	textAsking     = texts.New("Your answer is needed")
+	textChecking   = texts.New("Checking the file…")
+	textNoneFit    = texts.New("No row can be imported")
+	textStoring    = texts.New("Importing…")
+	textLinking    = texts.New("Linking the rows to each other…")
+	textNothingNew = texts.New("The list already has all rows")
+	textUndoing    = texts.New("Taking the import back…")
+	textUndone     = locale.NewPlural("Took back 1 row", "Took back {count} rows")
+	textReady      = locale.NewPlural("Ready to import 1 row", "Ready to import {count} rows")
+	textDone       = locale.NewPlural("Imported 1 row", "Imported {count} rows")
+	textCancelled  = locale.NewPlural("Cancelled after 1 row", "Cancelled after {count} rows")
+	textStopped    = locale.NewPlural("Stopped after 1 row", "Stopped after {count} rows")
 )
 
 // These stand below the heading.
@@ -46,7 +48,7 @@ var (
 	textNoErrors = texts.New("The check has found no errors. Rows are only added, and no stored row is changed.")
 	textWillSkip = locale.NewPlural("1 of {total} rows will be skipped because of errors.", "{count} of {total} rows will be skipped because of errors.")
 	textSkipsAll = texts.New("The only row will be skipped because of errors.")
-	textMayRedo  = texts.New("You can also cancel, correct the file and upload it again.")
+	textMayRedo  = texts.New("You can download them, correct them and upload them afterwards.")
 	textLeftOut  = texts.New("These columns are left out: {columns}.")
 	textSkipped  = locale.NewPlural("Skipped because of errors: 1 row.", "Skipped because of errors: {count} rows.")
 	textLate     = locale.NewPlural("Of those, 1 row had passed the check.", "Of those, {count} rows had passed the check.")
@@ -54,18 +56,24 @@ var (
 	textPartly   = texts.New("The rows up to line {line} were imported, except those with errors. They stay in the list.")
 	textUnlinked = texts.New("They may lack their references to other rows of the file.")
 	textRepeated = texts.New("This file was already imported into this list. Another import can add its rows a second time.")
-	textQuestion = texts.New("What does {example} mean in {columns}?")
+
+	textCounts          = texts.New("New: {new}. Changed: {changed}. Equal: {equal}. With errors: {wrong}.")
+	textWillPass        = locale.NewPlural("1 row equals a stored one, and will be skipped.", "{count} rows equal stored ones, and will be skipped.")
+	textAreEqual        = locale.NewPlural("1 row equals a stored one, and is not skipped for that.", "{count} rows equal stored ones, and are not skipped for that.")
+	textPassed          = locale.NewPlural("Skipped because the list had it: 1 row.", "Skipped because the list had them: {count} rows.")
+	textAddedAndUpdated = texts.New("Added: {added}. Updated: {updated}.")
+
+	textUndoAdded   = texts.New("For seven days, Undo deletes the added rows, unless they were changed or referred to since.")
+	textUndoAll     = texts.New("For seven days, Undo deletes the added rows and takes the updates back, unless a row was changed or referred to since.")
+	textUpdatesStay = texts.New("Updates of this list cannot be taken back.")
+	textNoUndo      = texts.New("You cannot undo this import.")
+	textUndoStopped = texts.New("The undo has stopped before its end.")
+	textKept        = locale.NewPlural("1 row stays as it is. The reason is below.", "{count} rows stay as they are. The reasons are below.")
 
 	textCauses = map[csvimport.Cause]string{
 		csvimport.Refused: texts.New("You had no right to this list while the import ran."),
 		csvimport.Failed:  texts.New("The server has failed repeatedly."),
 		"":                texts.New("You had lost the right to this list, or the server has failed repeatedly."), // an earlier build has stopped it
-	}
-	textNotations = map[csvimport.Notation]string{
-		csvimport.DayFirst:     texts.New("The day comes first"),
-		csvimport.MonthFirst:   texts.New("The month comes first"),
-		csvimport.DecimalPoint: texts.New("A point begins the decimals"),
-		csvimport.DecimalComma: texts.New("A comma begins the decimals"),
 	}
 )
 
@@ -76,33 +84,41 @@ var (
 	textBack        = texts.New("Back to {list}")
 	textAnother     = texts.New("Import another file")
 	textCancel      = texts.New("Cancel the import")
+	textUndo        = texts.New("Undo the import")
+	textCheckAgain  = texts.New("Check again")
+	textSeeChanges  = texts.New("See the changes")
 	textSeeErrors   = texts.New("See the errors")
 	textChecksAgain = texts.New("Nothing is imported yet. After your changes, the file is checked again.")
 	textNoImport    = texts.New("This import does not exist, or has expired.")
 )
 
-// These are about its columns.
+// These are about its preview and its columns.
 var (
-	textColumns    = texts.New("Columns")
-	textFieldFor   = texts.New("Field for {column}")
-	textLeaveOut   = texts.New("Leave out")
-	textCheckAgain = texts.New("Check with these columns")
-	textHeadIs     = texts.New("The head is line {line}.")
-	textTitles     = texts.New("The text above it is left out.")
-	textFormat     = locale.NewPlural("1 row, {encoding}, {separator}.", "{count} rows, {encoding}, {separator}.")
+	textPreview  = texts.New("As they will be stored")
+	textRowCount = locale.NewPlural("1 row", "{count} rows")
+	textResult   = texts.New("Result")
+	textNotTaken = texts.New("Left out")
+	textFormat   = texts.New("How the file is read")
+	textFieldFor = texts.New("Field for {column}")
+	textOfColumn = texts.New("{column}: {label}")
+	textLeaveOut = texts.New("Leave out")
+	textMore     = texts.New("More answers")
 
-	textSeparators = map[rune]string{
-		',': texts.New("commas"), ';': texts.New("semicolons"), '\t': texts.New("tabs"), '|': texts.New("bars"),
-		csvfile.OneColumn: texts.New("one column"),
+	textActions = map[csvimport.Action]string{
+		csvimport.Add: texts.New("New row"), csvimport.Update: texts.New("Changed"), csvimport.Pass: texts.New("Equal"), csvimport.Skip: texts.New("Has errors"),
 	}
 )
 
-// These are about its errors.
+// These are about its listings.
 var (
 	textErrors       = texts.New("Errors")
 	textDownload     = texts.New("Download all errors")
+	textSkippedRows  = texts.New("Download the skipped rows")
+	textChanges      = texts.New("Values that will be replaced")
+	textKeptRows     = texts.New("Rows that stay")
+	textDownloadAll  = texts.New("Download all")
 	textRange        = texts.New("{first}–{last} of {total}")
-	textPages        = texts.New("Pages")
+	textPagesOf      = texts.New("Pages of “{list}”")
 	textPreviousPage = texts.New("Previous page")
 	textNextPage     = texts.New("Next page")
 )

@@ -24,57 +24,107 @@ func (l *List) wordingIn(scope string) wording {
 
 // status returns the heading of an import. It stays the same during a state, because screen readers announce each change.
 func (w wording) status(imp csvimport.Import) string {
-	switch imp.State {
+	switch written := imp.Stored + imp.Updated; imp.State {
 	case csvimport.Asking:
 		return w.Say(textAsking)
-	case csvimport.Preparing, csvimport.Checking:
+	case csvimport.Reading, csvimport.Preparing, csvimport.Checking:
 		return w.Say(textChecking)
 	case csvimport.Checked:
-		if imp.Skipped == imp.Rows {
-			return w.Say(textNoneFit)
-		}
-		return w.SayCount(textReady, imp.Rows-imp.Skipped)
+		return w.statusOfCheck(imp)
 	case csvimport.Storing:
 		return w.Say(textStoring)
 	case csvimport.Linking:
 		return w.Say(textLinking)
 	case csvimport.Done:
-		return w.SayCount(textDone, imp.Stored)
+		return w.SayCount(textDone, written)
+	case csvimport.Undoing:
+		return w.Say(textUndoing)
+	case csvimport.Undone:
+		return w.SayCount(textUndone, imp.TakenBack)
 	case csvimport.Cancelled:
-		return w.SayCount(textCancelled, imp.Stored)
+		return w.SayCount(textCancelled, written)
+	default:
+		return w.SayCount(textStopped, written)
 	}
-	return w.SayCount(textStopped, imp.Stored)
+}
+
+func (w wording) statusOfCheck(imp csvimport.Import) string {
+	switch {
+	case imp.New+imp.Changed > 0:
+		return w.SayCount(textReady, imp.New+imp.Changed)
+	case imp.Skipped == 0:
+		return w.Say(textNothingNew)
+	}
+	return w.Say(textNoneFit)
+}
+
+// counts says what the check has found the rows to be.
+func (w wording) counts(imp csvimport.Import) string {
+	return w.Say(textCounts, "{new}", w.Count(imp.New), "{changed}", w.Count(imp.Changed), "{equal}", w.Count(imp.Equal), "{wrong}", w.Count(imp.Skipped))
+}
+
+// paragraphs collects the sentences that apply.
+type paragraphs []string
+
+func (p *paragraphs) addIf(isSaid bool, text string) {
+	if isSaid {
+		*p = append(*p, text)
+	}
 }
 
 // details returns the paragraphs below the heading.
-func (w wording) details(imp csvimport.Import) []string {
-	var details []string
-	sayIf := func(isSaid bool, text string) {
-		if isSaid {
-			details = append(details, text)
-		}
-	}
-	switch imp.State {
+func (w wording) details(imp csvimport.Import, controls csvimport.Controls) (p paragraphs) {
+	switch written := imp.Stored + imp.Updated; imp.State {
 	case csvimport.Asking:
-		return imp.Lacks(w.into)
+		return imp.Lacks(w.into, controls)
 	case csvimport.Checked:
-		ignored := w.ignoredColumns(imp)
-		sayIf(imp.Skipped == 0, w.Say(textNoErrors))
-		sayIf(imp.Skipped > 0, w.willSkip(imp)+" "+w.Say(textMayRedo))
-		sayIf(ignored != "", w.Say(textLeftOut, "{columns}", ignored))
-		return append(details, w.notes(imp)...)
+		return w.detailsOfCheck(imp)
 	case csvimport.Done:
-		sayIf(imp.Skipped > 0, w.SayCount(textSkipped, imp.Skipped))
-		sayIf(imp.Late > 0, w.SayCount(textLate, imp.Late))
+		p.addIf(imp.Updated > 0, w.Say(textAddedAndUpdated, "{added}", w.Count(imp.Stored), "{updated}", w.Count(imp.Updated)))
+		if passed := imp.Rows - written - imp.Skipped; passed > 0 {
+			p = append(p, w.SayCount(textPassed, passed))
+		}
+		p.addIf(imp.Skipped > 0, w.SayCount(textSkipped, imp.Skipped))
+		p.addIf(imp.Late > 0, w.SayCount(textLate, imp.Late))
 	case csvimport.Cancelled, csvimport.Stopped:
-		sayIf(imp.State == csvimport.Stopped, w.Say(textCauses[imp.Cause]))
-		sayIf(imp.Stored == 0, w.Say(textNothing))
-		sayIf(imp.Stored > 0, w.Say(textPartly, "{line}", strconv.Itoa(imp.ToRow)))
-		sayIf(imp.Stored > 0 && imp.HasLinks, w.Say(textUnlinked))
+		p.addIf(imp.State == csvimport.Stopped, w.Say(textCauses[imp.Cause]))
+		p.addIf(written == 0, w.Say(textNothing))
+		p.addIf(written > 0, w.Say(textPartly, "{line}", strconv.Itoa(imp.ToRow)))
+		p.addIf(written > 0 && imp.HasLinks, w.Say(textUnlinked))
+	case csvimport.Undone:
+		p.addIf(imp.Cause != "", w.Say(textUndoStopped)+" "+w.Say(textCauses[imp.Cause]))
+		p.addIf(imp.Kept > 0, w.SayCount(textKept, imp.Kept))
+		p.addIf(imp.Updated > 0 && !w.into.CanRevert(), w.Say(textUpdatesStay))
+		return p
 	default:
-		return []string{w.Say(textMayLeave)}
+		return paragraphs{w.Say(textMayLeave)}
 	}
-	return details
+	p.addIf(imp.CanUndo(), w.undo(imp.Updated))
+	return p
+}
+
+func (w wording) detailsOfCheck(imp csvimport.Import) (p paragraphs) {
+	ignored := w.ignoredColumns(imp)
+	p.addIf(imp.New == imp.Rows && imp.Equal == 0, w.Say(textNoErrors))
+	p.addIf(imp.Equal > 0 && !imp.AddsEqual(), w.SayCount(textWillPass, imp.Equal))
+	p.addIf(imp.Equal > 0 && imp.AddsEqual(), w.SayCount(textAreEqual, imp.Equal))
+	p.addIf(imp.Skipped > 0, w.willSkip(imp)+" "+w.Say(textMayRedo))
+	p.addIf(ignored != "", w.Say(textLeftOut, "{columns}", ignored))
+	p = slices.Concat(p, imp.Omissions(w.into), w.notes(imp))
+	p.addIf(imp.New+imp.Changed > 0 && imp.MayUndo, w.undo(imp.Changed))
+	p.addIf(imp.New+imp.Changed > 0 && !imp.MayUndo, w.Say(textNoUndo))
+	return p
+}
+
+// undo says what an undo can take back of an import with a number of updated rows.
+func (w wording) undo(updated int) string {
+	switch {
+	case updated == 0:
+		return w.Say(textUndoAdded)
+	case w.into.CanRevert():
+		return w.Say(textUndoAll)
+	}
+	return w.Say(textUndoAdded) + " " + w.Say(textUpdatesStay)
 }
 
 func (w wording) willSkip(imp csvimport.Import) string {
@@ -125,19 +175,15 @@ func (w wording) heads(imp csvimport.Import, areRequired bool) string {
 	return strings.Join(labels, ", ")
 }
 
-// format says how the file was read.
-func (w wording) format(imp csvimport.Import) string {
-	sentences := []string{
-		w.SayCount(textFormat, imp.Rows, "{encoding}", imp.Format.Encoding, "{separator}", w.Say(textSeparators[imp.Format.Separator])),
-		w.Say(textHeadIs, "{line}", strconv.Itoa(imp.Format.HeadRow)),
+// action says what happens to a row of the preview.
+func (w wording) action(state csvimport.State, sample csvimport.Sample) string {
+	if state != csvimport.Checked {
+		return ""
 	}
-	if imp.Format.Titles > 0 {
-		sentences = append(sentences, w.Say(textTitles))
-	}
-	return strings.Join(sentences, " ")
+	return w.Say(textActions[sample.Action])
 }
 
-// shownRange says which problems a page has.
+// shownRange says which rows of a listing a page has.
 func (w wording) shownRange(at rows.Position) string {
 	first, last := (at.Number-1)*at.PerPage+1, min(at.Number*at.PerPage, at.Total)
 	return w.Say(textRange, "{first}", w.Count(first), "{last}", w.Count(last), "{total}", w.Count(at.Total))

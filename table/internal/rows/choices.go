@@ -89,6 +89,21 @@ func (s *Source) Check(ctx context.Context, tx *sql.Tx, sight *visibility.Sight,
 	return err
 }
 
+// checkAll is Check for different ids, none of which is empty.
+func (s *Source) checkAll(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, scope, field string, ids []string) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	q := s.inScope(scope)
+	q.Select, q.Order, q.Lens = "count(*)", "", sight
+	q.WhereKey(s.Key, ids...)
+	count, err := statement.Value[int](ctx, tx, q)
+	if err == nil && (count != len(ids) || s.NeedsScope && scope == "") {
+		return errNoChoice(s.Locale, field)
+	}
+	return err
+}
+
 func errNoChoice(l *locale.Locale, field string) error {
 	return actors.RejectField(field, "unknown", l.Say(textNoChoice))
 }
@@ -111,11 +126,26 @@ func (s *Source) find(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, 
 
 // query selects the id, the label and the detail of the rows that a lookup may find.
 func (s *Source) query(lookup Lookup) statement.Query {
-	filled := s.Label // is NULL for a row without a label
-	if isText(s.LabelType) {
-		filled = textOrder(s.Label)
+	q := s.inScope(lookup.Scope)
+	if lookup.ID != "" {
+		q.WhereKey(s.Key, lookup.ID)
+	} else {
+		q.Where(s.filled() + " IS NOT NULL")
 	}
-	order, detail := cmp.Or(s.Order, filled), cmp.Or(s.Detail, "NULL")
+	return q
+}
+
+// filled returns SQL that is NULL for a row without a label.
+func (s *Source) filled() string {
+	if isText(s.LabelType) {
+		return textOrder(s.Label)
+	}
+	return s.Label
+}
+
+// inScope is query for all rows of a scope.
+func (s *Source) inScope(scope string) statement.Query {
+	order, detail := cmp.Or(s.Order, s.filled()), cmp.Or(s.Detail, "NULL")
 	table := statement.Quote(s.Table)
 	q := statement.Query{Select: "id", From: table, ID: "id", Order: " ORDER BY " + order + ", id"}
 	if s.Key != 0 {
@@ -125,12 +155,7 @@ func (s *Source) query(lookup Lookup) statement.Query {
 	}
 	q.Select += ", " + s.Label + ", " + detail
 	if s.InScope != "" {
-		q.Where(s.InScope, lookup.Scope)
-	}
-	if lookup.ID != "" {
-		q.WhereKey(s.Key, lookup.ID)
-	} else {
-		q.Where(filled + " IS NOT NULL")
+		q.Where(s.InScope, scope)
 	}
 	return q
 }

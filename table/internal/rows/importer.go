@@ -3,7 +3,6 @@ package rows
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"math"
 	"net/url"
 	"slices"
@@ -11,14 +10,10 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/web"
 )
-
-var textRowRefused = texts.New("The database does not allow these values.")
 
 // Decode is web.Decode for the struct of a table. It returns a row.
 type Decode func(url.Values, web.DecodeOptions) (row any, problems []actors.Problem, err error)
@@ -46,6 +41,31 @@ type ImportedRow struct {
 // HasProblem reports whether a field is wrong.
 func (r ImportedRow) HasProblem(field string) bool {
 	return slices.ContainsFunc(r.Problems, func(p actors.Problem) bool { return p.Field == field })
+}
+
+// unreadable returns the problems of entries that the form cannot read, and leaves out those of Validate.
+func (r ImportedRow) unreadable() []actors.Problem {
+	invalid := problemsOf(r.row)
+	return slices.DeleteFunc(slices.Clone(r.Problems), func(p actors.Problem) bool {
+		return slices.ContainsFunc(invalid, func(v actors.Problem) bool { return v.Field == p.Field && v.Code == p.Code })
+	})
+}
+
+// IsUnreadable reports whether the entry of a field is no value of its type.
+func (r ImportedRow) IsUnreadable(field string) bool {
+	return r.HasProblem(field) && ImportedRow{Problems: r.unreadable()}.HasProblem(field)
+}
+
+// CanRead reports whether the type of a field can hold an entry. Validate may still refuse it.
+func (im *Importer) CanRead(field, entry string) bool {
+	row, err := im.Decode(url.Values{field: {entry}})
+	return err == nil && !row.IsUnreadable(field)
+}
+
+// Display returns the value of a field that is no reference, as pages show it.
+func (im *Importer) Display(row ImportedRow, field string) string {
+	c, _ := im.rows.column(field)
+	return im.rows.display(c, row.row)
 }
 
 // Exported returns the head of the list's CSV.
@@ -88,10 +108,11 @@ func (im *Importer) Decode(entries url.Values) (ImportedRow, error) {
 		}
 	}
 	row, problems, err := im.decode(cleaned, web.DecodeOptions{Language: im.Locale.Language, Translate: im.Locale.Translate})
-	problems = slices.DeleteFunc(problems, func(p actors.Problem) bool {
-		return slices.ContainsFunc(im.omitted(), func(c column) bool { return c.name == p.Field })
-	})
-	return ImportedRow{Problems: problems, row: row}, err
+	return ImportedRow{Problems: slices.DeleteFunc(problems, im.isOfOmitted), row: row}, err
+}
+
+func (im *Importer) isOfOmitted(p actors.Problem) bool {
+	return slices.ContainsFunc(im.omitted(), func(c column) bool { return c.name == p.Field })
 }
 
 // timeInUTC converts a time that has an offset, such as 2027-03-04T09:05+02:00. It returns any other text as it is.
@@ -117,52 +138,4 @@ func (im *Importer) Choices(ctx context.Context, tx *sql.Tx, field, id string) (
 		return nil, im.rows.fault
 	}
 	return im.rows.def.References[field].find(ctx, tx, im.rows.sight, Lookup{Scope: im.rows.scope, ID: id, Limit: math.MaxInt32})
-}
-
-// Insert stores a row without problems. If the row is refused, Insert returns why, and the transaction can continue.
-func (im *Importer) Insert(ctx context.Context, tx *sql.Tx, row ImportedRow) (id string, refused []actors.Problem, err error) {
-	refused, err = im.try(ctx, tx, func() (err error) {
-		id, err = im.rows.Insert(ctx, tx, copyOf(row.row)) // the transaction can run again
-		return err
-	})
-	return id, refused, err
-}
-
-// Refer sets a reference of the stored row with an id. It reports a refusal as Insert does. Both rows are from the user's file, so the
-// user need not see them.
-func (im *Importer) Refer(ctx context.Context, tx *sql.Tx, id, field, target string) ([]actors.Problem, error) {
-	c, _ := im.rows.column(field)
-	row := im.rows.newRow()
-	return im.try(ctx, tx, func() error {
-		return im.rows.unnarrowed().Update(ctx, tx, id, row, func() error {
-			c.in(row).SetString(target)
-			return nil
-		})
-	})
-}
-
-// try undoes a change that is refused, and returns why.
-func (im *Importer) try(ctx context.Context, tx *sql.Tx, change func() error) ([]actors.Problem, error) {
-	err := statement.Try(ctx, tx, change)
-	if refused := im.faultsOfRow(err); refused != nil {
-		return refused, nil
-	}
-	return nil, err
-}
-
-// faultsOfRow returns nil for an error that is not the row's fault, such as a lost connection.
-func (im *Importer) faultsOfRow(err error) []actors.Problem {
-	if rejected, ok := errors.AsType[*actors.Rejected](err); ok {
-		if problems := rejected.Problems(); len(problems) > 0 {
-			return problems
-		}
-		return []actors.Problem{{Code: rejected.Code, Message: rejected.Message}}
-	}
-	if failed, ok := errors.AsType[*web.Error](err); ok {
-		return []actors.Problem{{Code: failed.Code, Message: failed.Text}}
-	}
-	if statement.IsRefusal(err) {
-		return []actors.Problem{{Code: "refused", Message: im.Locale.Say(textRowRefused)}}
-	}
-	return nil
 }

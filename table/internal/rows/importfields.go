@@ -25,6 +25,7 @@ type ImportField struct {
 	HasKeys                       bool // see WithKeys
 	ReadsPoint                    bool // a point begins its decimals in each language
 	IsFloat                       bool // it holds no exact digits
+	IsDay, NeedsTime, ReadsZone   bool // of a date: it holds no time, it must have one, and it converts one with an offset
 
 	shown   reflect.Type      // of the field itself, or of the one with the label of its reference
 	keyType statement.KeyType // of the table to which it refers
@@ -51,6 +52,10 @@ func (im *Importer) Fields() []ImportField {
 		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.labelOf(shown), shown.valueType(), shown.is("export"), im.titlePart(c)
 		f.EnglishLabel, f.ReadsPoint = im.rows.englishLabelOf(shown), c.field.Tag.Get("number") == "point"
 		f.Kind, f.IsFloat = locale.KindOf(f.shown), reflect.Zero(f.shown).CanFloat()
+		if f.Kind == locale.Date {
+			readsDay, readsTime := im.canRead(f, "2027-03-04"), im.canRead(f, "2027-03-04 09:05")
+			f.IsDay, f.NeedsTime, f.ReadsZone = readsDay && !readsTime, readsTime && !readsDay, im.canRead(f, "2027-03-04 09:05:00+02:00")
+		}
 		if f.IsExported {
 			empty.Set(f.Name, "")
 		}
@@ -61,6 +66,14 @@ func (im *Importer) Fields() []ImportField {
 		fields[i].IsRequired = row.HasProblem(f.Name)
 	}
 	return fields
+}
+
+// canRead is CanRead that asks the label's type for a reference.
+func (im *Importer) canRead(f ImportField, entry string) bool {
+	if f.IsReference {
+		return im.readLabel(reflect.New(f.shown), entry)
+	}
+	return im.CanRead(f.Name, entry)
 }
 
 // titlePart returns a number that orders the columns of the title, or 0 for another column. Of the expressions, it knows only the one

@@ -43,6 +43,8 @@ type UniqueValue struct {
 	Field   string // at which a problem belongs
 	Entry   string // is equal for two rows that the index would not take together
 	IsTaken bool   // by a stored row
+	Holder  string // the id of that row, which the user may not see
+	IsKey   bool   // the index has no other field, so the field's value names a row
 }
 
 // importIndex is a unique index. Its parts and its condition are SQL that uses only the columns, and that of the scope.
@@ -70,7 +72,7 @@ func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, isPo
 		}
 		for some := range slices.Chunk(positions, rowsPerUniqueQuery) {
 			err := im.uniqueQuery(index, rows, some).Each(ctx, db, "", func(result *sql.Rows) error {
-				v, err := index.scan(result)
+				v, err := index.scan(result, im.rows.keyType())
 				if err == nil {
 					values = append(values, v)
 				}
@@ -84,6 +86,17 @@ func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, isPo
 		}
 	}
 	return values, nil
+}
+
+// KeyFields returns the fields whose value names at most one stored row.
+func (im *Importer) KeyFields(ctx context.Context, db statement.Querier, isPostgres bool) (fields []string, err error) {
+	indexes, err := im.readIndexes(ctx, db, isPostgres)
+	for _, index := range indexes {
+		if len(index.columns) == 1 && !slices.Contains(fields, index.field) {
+			fields = append(fields, index.field)
+		}
+	}
+	return fields, err
 }
 
 // lacksValue reports whether a field is wrong, or whether Insert leaves its column to the database.
@@ -193,20 +206,22 @@ func (im *Importer) uniqueQuery(index importIndex, rows []ImportedRow, positions
 		texts = append(texts, "CAST("+name+" AS text)")
 		q.Where(name + " IS NOT NULL")
 	}
-	q.Select = fmt.Sprintf("imported_row, (SELECT 1 FROM %s WHERE (%s) AND %s LIMIT 1) IS NOT NULL, %s",
-		table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
+	q.Select = fmt.Sprintf("imported_row, (SELECT coalesce(CAST(%s AS text), '') FROM %s WHERE (%s) AND %s LIMIT 1), %s",
+		statement.Quote(im.rows.id.db), table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
 	q.From = fmt.Sprintf("(SELECT imported_row, %s FROM (%s) AS %s WHERE %s) AS imported_parts", strings.Join(parts, ", "), candidates, table, index.condition)
 	return q
 }
 
-func (index importIndex) scan(rows *sql.Rows) (UniqueValue, error) {
-	v := UniqueValue{Field: index.field}
+func (index importIndex) scan(rows *sql.Rows, keyType statement.KeyType) (UniqueValue, error) {
+	v := UniqueValue{Field: index.field, IsKey: len(index.columns) == 1}
+	var holder sql.NullString
 	parts := make([]string, len(index.parts))
-	targets := []any{&v.Row, &v.IsTaken}
+	targets := []any{&v.Row, &holder}
 	for i := range parts {
 		targets = append(targets, &parts[i])
 	}
 	err := rows.Scan(targets...)
+	v.IsTaken, v.Holder = holder.Valid, keyType.IDOf(holder.String)
 	v.Entry = fmt.Sprintf("%s %q", index.name, parts)
 	return v, err
 }

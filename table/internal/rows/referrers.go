@@ -116,13 +116,16 @@ func (r *Rows) checkUnusedAmong(ctx context.Context, tx *sql.Tx, q statement.Que
 }
 
 func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) ([]referrer, error) {
+	// A restore brings back the lines, and nothing else that a cascade has deleted or changed.
+	return r.readReferrers(ctx, tx, r.keeps || r.isExisting() && !r.def.Existing.AllowsCascade)
+}
+
+func (r *Rows) readReferrers(ctx context.Context, tx *sql.Tx, withCascades bool) ([]referrer, error) {
 	read, err := statement.ByDatabase(ctx, tx, sqliteReferrers, postgresReferrers)
 	if err != nil {
 		return nil, err
 	}
-	// A restore brings back the lines, and nothing else that a cascade has deleted or changed.
-	refusesCascade := r.keeps || r.isExisting() && !r.def.Existing.AllowsCascade
-	return ReadAll[referrer](ctx, tx, read, r.def.Name, r.def.Alias, refusesCascade)
+	return ReadAll[referrer](ctx, tx, read, r.def.Name, r.def.Alias, withCascades)
 }
 
 // usedBy keeps the rows of a query to which a row refers that is not deleted with them.

@@ -31,12 +31,8 @@ func (r *Rows) show(ctx context.Context, tx *sql.Tx, c column, row any) (shown, 
 	switch label := r.labelColumn(c); {
 	case c.isFile():
 		return shown{Text: c.file(row).Name}, nil
-	case c.isText && field.IsZero():
-		return shown{}, nil
-	case r.def.Enums[c.name] != nil:
-		return shown{Text: r.locale.LabelOf(field.String())}, nil
-	case source == nil:
-		return shown{Text: r.locale.Display(field.Interface())}, nil
+	case source == nil || field.IsZero():
+		return shown{Text: r.display(c, row)}, nil
 	case label.isExpression: // it also has the label of a row that is no longer among the choices
 		return shown{r.locale.Title(label.in(row).Interface()), field.String()}, nil
 	}
@@ -45,6 +41,18 @@ func (r *Rows) show(ctx context.Context, tx *sql.Tx, c column, row any) (shown, 
 		return shown{r.locale.Title(""), field.String()}, err
 	}
 	return shown{found[0].Label, field.String()}, err
+}
+
+// display is show for a column that is neither a file nor a reference.
+func (t *Table) display(c column, row any) string {
+	switch field := c.in(row); {
+	case c.isText && field.IsZero():
+		return ""
+	case t.def.Enums[c.name] != nil:
+		return t.locale.LabelOf(field.String())
+	default:
+		return t.locale.Display(field.Interface())
+	}
 }
 
 func (t *Table) showTitle(row any) shown {

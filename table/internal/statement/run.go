@@ -5,7 +5,10 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"iter"
 	"log/slog"
+	"strconv"
+	"strings"
 )
 
 // Querier is a transaction or a pool of connections.
@@ -69,6 +72,43 @@ func Write(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64
 		return 0, err
 	}
 	return result.RowsAffected()
+}
+
+// WriteLists runs a statement that ends with VALUES for each group of values, which it divides into lists of a width. SQLite compiles the
+// statement once for groups of the same size. The driver of PostgreSQL keeps its statements itself.
+func WriteLists(ctx context.Context, tx *sql.Tx, isPostgres bool, start string, width int, groups iter.Seq[[]any]) (err error) {
+	prepared := map[int]*sql.Stmt{} // the end of the transaction closes them
+	for values := range groups {
+		if isPostgres {
+			_, err = tx.ExecContext(ctx, start+Lists(len(values), width), values...)
+		} else {
+			if prepared[len(values)] == nil {
+				list := "(?" + strings.Repeat(", ?", width-1) + ")" // the driver binds these faster than numbered ones
+				if prepared[len(values)], err = tx.PrepareContext(ctx, start+list+strings.Repeat(", "+list, len(values)/width-1)); err != nil {
+					return err
+				}
+			}
+			_, err = prepared[len(values)].ExecContext(ctx, values...)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Lists returns a number of parameters in lists of a width, like ($1, $2), ($3, $4).
+func Lists(count, width int) string {
+	lists := []byte("(")
+	for n := 1; n <= count; n++ {
+		lists = strconv.AppendInt(append(lists, '$'), int64(n), 10)
+		if n%width != 0 {
+			lists = append(lists, ", "...)
+		} else if n < count {
+			lists = append(lists, "), ("...)
+		}
+	}
+	return string(lists) + ")"
 }
 
 // Try undoes a change that returns an error, and the transaction can then continue. Without that, PostgreSQL accepts no statement after

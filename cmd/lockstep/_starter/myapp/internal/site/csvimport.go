@@ -3,7 +3,7 @@ package site
 // This file joins the engine of package table to the application. A list gets Import with a variable, an entry in its feature, a line of
 // routes and a button:
 //
-//	var Import = table.NewImport("products", "Products", Rows, site.AsOwner(MayUse))
+//	var Import = table.NewImport("products", "Products", Rows, site.AsOwner(MayUse), table.MayUndo(site.AsOwner(MayUse)))
 //	CSVImport: Import,
 //	a.CSVImportRoutes(r, "/products", Import)
 //	@ui.ImportButton(list)

@@ -1,0 +1,85 @@
+package csvimport
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+)
+
+// batchTime ends a transaction that writes rows. On SQLite, all other writers wait for that long.
+const batchTime = 80 * time.Millisecond
+
+// batch is what one transaction adds to an import. The counts of next do not include its lists yet.
+type batch struct {
+	tx   *sql.Tx
+	next Import
+
+	targets                targets
+	problems               []Problem
+	skipped, changes, kept []csvfile.Row
+	written                []written
+}
+
+// skip lists a row with its problems.
+func (r run) skip(b *batch, e entry, problems []actors.Problem) {
+	problems = slices.DeleteFunc(slices.Clone(problems), func(p actors.Problem) bool { return slices.Contains(e.shared, p.Field) })
+	b.problems, b.skipped = append(b.problems, r.problemsOf(e.Row, problems)...), append(b.skipped, e.Row)
+}
+
+// inBatches calls work, which raises the position, until that has reached an end. It commits after each batchTime. With the last
+// transaction, it enqueues the next job, and moves the import to a state if that was the end of its own.
+func (r run) inBatches(ctx context.Context, end int, after State, work func(context.Context, *batch) error) error {
+	for r.imp.Position < end {
+		var committed Import
+		err := r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
+			b := &batch{tx: tx, next: r.imp, targets: targets{}}
+			for start := time.Now(); b.next.Position == r.imp.Position || b.next.Position < end && time.Since(start) < batchTime; {
+				if err := work(ctx, b); err != nil {
+					return err
+				}
+			}
+			if err := r.saveLists(ctx, b); err != nil {
+				return err
+			}
+			switch committed = b.next; {
+			case committed.Position == committed.End():
+				return r.advance(ctx, tx, committed.in(after))
+			case committed.Position == end:
+				return r.advance(ctx, tx, committed)
+			}
+			committed.Step++
+			return update(ctx, tx, committed)
+		})
+		if err != nil {
+			return err
+		}
+		r.imp = committed
+	}
+	return nil
+}
+
+// saveLists stores what a batch has found, and counts it.
+func (r run) saveLists(ctx context.Context, b *batch) error {
+	if err := r.addVersions(ctx, b); err != nil {
+		return err
+	}
+	extend := func(k kind, count *int, elements any, length int) error {
+		*count += length
+		return saveJSON(ctx, b.tx, r.imp.ID, k, *count-length, elements, length)
+	}
+	b.next.Problems += len(b.problems)
+	return errors.Join(
+		r.saveTargets(ctx, b.tx, b.targets),
+		r.saveProblems(ctx, b.tx, b.problems),
+		extend(skippedList, &b.next.Skipped, b.skipped, len(b.skipped)),
+		extend(changeList, &b.next.Changes, b.changes, len(b.changes)),
+		extend(keptList, &b.next.Kept, b.kept, len(b.kept)),
+		extend(writtenList, &b.next.Written, b.written, len(b.written)),
+	)
+}

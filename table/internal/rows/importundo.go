@@ -1,0 +1,137 @@
+package rows
+
+import (
+	"context"
+	"database/sql"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+var (
+	textKeptChanged    = texts.New("It was changed after the import.")
+	textKeptHidden     = texts.New("You cannot see it.")
+	textKeptUsed       = texts.New("It is used in {table}.")
+	textKeptUnreadable = texts.New("Its earlier values no longer fit its fields.")
+)
+
+// Written is a row that an import has added or updated. It is stored.
+type Written struct {
+	ID      string `json:"id"`
+	Version string `json:"version"`          // that the import has left
+	Before  Values `json:"before,omitempty"` // is empty for an added row
+}
+
+// CanRevert reports whether TakeBack restores updated rows. An existing table can hold values that no field can.
+func (im *Importer) CanRevert() bool {
+	return !im.rows.isExisting()
+}
+
+// TakeBack restores the rows that an import has updated, and then deletes those that it has added. It returns why it has kept a row, by its
+// id. A row that someone has deleted needs nothing, and is not among them.
+func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written) (kept map[string]string, err error) {
+	r, ids := im.rows, make([]string, len(written))
+	for i, w := range written {
+		ids[i] = w.ID
+	}
+	if err := r.lockOnPostgres(ctx, tx, ids, "FOR UPDATE"); err != nil { // no row can begin to refer to them either
+		return nil, err
+	}
+	versions, err := im.ReadVersions(ctx, tx, ids)
+	if err != nil {
+		return nil, err
+	}
+	visible, err := r.idsOf(ctx, tx, r.among(ids...))
+	if err != nil {
+		return nil, err
+	}
+	kept = map[string]string{}
+	var added []string
+	for _, w := range written {
+		switch version, exists := versions[w.ID]; {
+		case !exists:
+		case !slices.Contains(visible, w.ID):
+			kept[w.ID] = im.Locale.Say(textKeptHidden)
+		case version != w.Version:
+			kept[w.ID] = im.Locale.Say(textKeptChanged)
+		case len(w.Before) == 0:
+			added = append(added, w.ID)
+		default:
+			if err := im.keepIfRefused(ctx, tx, w.ID, kept, func() error { return im.revert(ctx, tx, w) }); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if added, err = im.withoutUsed(ctx, tx, added, kept); err != nil {
+		return nil, err
+	}
+	return kept, im.deleteAdded(ctx, tx, added, kept)
+}
+
+func (im *Importer) keepIfRefused(ctx context.Context, tx *sql.Tx, id string, kept map[string]string, change func() error) error {
+	refused, err := im.try(ctx, tx, change)
+	if len(refused) > 0 {
+		kept[id] = refused[0].Message
+	}
+	return err
+}
+
+func (im *Importer) revert(ctx context.Context, tx *sql.Tx, w Written) error {
+	row := im.rows.newRow()
+	return im.rows.Update(ctx, tx, w.ID, row, func() error {
+		for _, c := range im.columnsNamed(slices.Collect(maps.Keys(w.Before))) {
+			if c.in(row).SetZero(); json.Unmarshal(w.Before[c.name], c.in(row).Addr().Interface()) != nil {
+				return actors.Reject("unreadable", im.Locale.Say(textKeptUnreadable))
+			}
+		}
+		return nil
+	})
+}
+
+// withoutUsed keeps the rows to which any row refers that is not among the others. That includes lines, and foreign keys with a cascade.
+func (im *Importer) withoutUsed(ctx context.Context, tx *sql.Tx, ids []string, kept map[string]string) ([]string, error) {
+	r := im.rows.unnarrowed()
+	referrers, err := r.readReferrers(ctx, tx, true)
+	if err != nil {
+		return nil, err
+	}
+	for count := 0; len(ids) > 0 && len(ids) != count; { // a kept row keeps those to which it refers
+		count = len(ids)
+		for _, by := range referrers {
+			used, err := r.idsOf(ctx, tx, r.usedBy(r.among(ids...), by, ids))
+			if err != nil {
+				return nil, err
+			}
+			for _, id := range used {
+				kept[id] = im.Locale.Say(textKeptUsed, "{table}", im.Locale.LabelOf(by.Table))
+			}
+			ids = slices.DeleteFunc(ids, func(id string) bool { return kept[id] != "" })
+		}
+	}
+	return ids, nil
+}
+
+// deleteAdded deletes rows together, because they may refer to each other. If that is refused, it tries each.
+func (im *Importer) deleteAdded(ctx context.Context, tx *sql.Tx, ids []string, kept map[string]string) error {
+	deletion := func(ids ...string) func() error {
+		return func() error {
+			_, err := im.rows.Delete(ctx, tx, ids)
+			return err
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	if refused, err := im.try(ctx, tx, deletion(ids...)); err != nil || refused == nil {
+		return err
+	}
+	for _, id := range ids {
+		if err := im.keepIfRefused(ctx, tx, id, kept, deletion(id)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
