@@ -1,0 +1,102 @@
+package locale
+
+// These maps have the guesses and the questions of an import, with their answers.
+
+var germanOfFileGuesses = map[string]string{
+	"How the file is read":       "So wird die Datei gelesen",
+	"More answers":               "Weitere Antworten",
+	"Choose one of the answers.": "Wählen Sie eine der Antworten.",
+
+	"Encoding": "Kodierung",
+	"The file does not say how it writes special characters. Which spelling is right?": "" +
+		"Die Datei gibt nicht an, wie ihre Sonderzeichen kodiert sind. Welche Schreibweise ist richtig?",
+
+	"Separator":  "Trennzeichen",
+	"Commas":     "Kommas",
+	"Semicolons": "Semikolons",
+	"Tabs":       "Tabulatoren",
+	"Bars":       "Senkrechte Striche",
+	"One column": "Eine Spalte",
+
+	"Head": "Kopfzeile",
+	"Which line has the names of the columns?": "Welche Zeile enthält die Spaltennamen?",
+	"No head":              "Keine Kopfzeile",
+	"All rows are records": "Alle Zeilen sind Einträge",
+	"Line {line}":          "Zeile {line}",
+	"The text above line {line} is left out.": "Der Text über Zeile {line} wird ausgelassen.",
+
+	"Last line of the table":                   "Letzte Zeile der Tabelle",
+	"Leave out line {line} and all below it":   "Zeile {line} und alle darunter auslassen",
+	"Import all rows":                          "Alle Zeilen importieren",
+	"The rows below line {line} are left out.": "Die Zeilen nach Zeile {line} werden ausgelassen.",
+	"The end of the file looks like a total or a footer. Where does the table end?": "" +
+		"Das Ende der Datei sieht wie eine Summe oder eine Fußzeile aus. Wo endet die Tabelle?",
+
+	"Totals (lines {lines})":                           "Summen (Zeilen {lines})",
+	"Leave them out":                                   "Auslassen",
+	"Import them as records":                           "Als Einträge importieren",
+	"1 total between the records is left out.":         "1 Summe zwischen den Einträgen wird ausgelassen.",
+	"{count} totals between the records are left out.": "{count} Summen zwischen den Einträgen werden ausgelassen.",
+	"These lines have the sums of the rows above them: {lines}. Are they totals?": "" +
+		"Diese Zeilen enthalten die Summen der Zeilen darüber: {lines}. Sind es Summenzeilen?",
+
+	"Rows with far fewer cells":       "Zeilen mit viel weniger Zellen",
+	"List them as errors":             "Als Fehler auflisten",
+	"Take the missing cells as empty": "Fehlende Zellen als leer behandeln",
+
+	"Rows that the list already has":         "Zeilen, die die Liste schon enthält",
+	"Skip equal rows":                        "Gleiche Zeilen überspringen",
+	"No stored record is changed":            "Kein gespeicherter Eintrag wird geändert",
+	"Add all rows":                           "Alle Zeilen hinzufügen",
+	"Equal ones are stored a second time":    "Gleiche werden ein zweites Mal gespeichert",
+	"Update records with the same “{label}”": "Einträge mit demselben Wert in „{label}“ aktualisieren",
+
+	"Only the columns of the file change, and other rows are added": "Nur die Spalten der Datei ändern sich, und die übrigen Zeilen werden hinzugefügt",
+}
+
+var germanOfColumnGuesses = map[string]string{
+	"Column {letters}":                  "Spalte {letters}",
+	"Field for {column}":                "Feld für {column}",
+	"Leave out":                         "Auslassen",
+	"Choose one of the fields.":         "Wählen Sie eines der Felder.",
+	"Another column has this field.":    "Eine andere Spalte hat dieses Feld schon.",
+	"Another column has the same head.": "Eine andere Spalte hat denselben Namen.",
+	"{column}: {label}":                 "{column}: {label}",
+
+	"Choose the column for “{label}”, or add one to the file.":           "Wählen Sie die Spalte für „{label}“, oder fügen Sie der Datei eine hinzu.",
+	"Choose a field for at least one column.":                            "Wählen Sie für mindestens eine Spalte ein Feld.",
+	"The cells are read as the keys of records that are already stored.": "Die Zellen werden als Schlüssel bereits gespeicherter Einträge gelesen.",
+	"This column of the export cannot be imported.":                      "Diese Spalte des Exports kann nicht importiert werden.",
+	"This field holds a day, so the times are left out.":                 "Dieses Feld speichert nur das Datum, daher werden die Uhrzeiten ausgelassen.",
+	"The cells have different notations, and each shows its own.":        "Die Zellen haben verschiedene Schreibweisen, die jeweils eindeutig sind.",
+
+	"{example} means": "{example} bedeutet",
+	"What does {example} mean in “{column}”?": "Was bedeutet {example} in „{column}“?",
+	"The day comes first":                     "Der Tag steht vorn",
+	"The month comes first":                   "Der Monat steht vorn",
+	"The year comes first":                    "Das Jahr steht vorn",
+	"A point begins the decimals":             "Ein Punkt steht vor den Nachkommastellen",
+	"A comma begins the decimals":             "Ein Komma steht vor den Nachkommastellen",
+	"No value":                                "Kein Wert",
+	"Zero":                                    "Die Zahl 0",
+	"A mistake, so the row is skipped":        "Ein Fehler, daher wird die Zeile übersprungen",
+	"Exactly this text":                       "Genau dieser Text",
+
+	"Unit":                      "Einheit",
+	"Without a conversion":      "Ohne Umrechnung",
+	"Divided by 100":            "Geteilt durch 100",
+	"Divided by 1,000":          "Geteilt durch 1.000",
+	"{example} becomes {value}": "{example} wird zu {value}",
+	"Leave the column out":      "Spalte auslassen",
+	"The head “{column}” may name another unit or currency than “{label}” has. How are its numbers stored?": "" +
+		"Die Spalte „{column}“ hat vielleicht eine andere Einheit oder Währung als das Feld „{label}“. Wie sollen ihre Zahlen gespeichert werden?",
+
+	"Years of two digits": "Zweistellige Jahre",
+	"{first} to {last}":   "{first} bis {last}",
+	"Which years do two digits mean in “{column}”, as in {example}?": "Für welche Jahre stehen zwei Ziffern in „{column}“, etwa in {example}?",
+
+	"Time zone":           "Zeitzone",
+	"As they are written": "Wie in der Datei angegeben",
+	"“{column}” has times like {example}, and its field has no time zone. In which zone are they stored?": "" +
+		"„{column}“ enthält Zeiten wie {example}, und das Feld dafür hat keine Zeitzone. In welcher Zone sollen sie gespeichert werden?",
+}
