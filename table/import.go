@@ -63,8 +63,8 @@ func newImport(name, label string, t *untypedTable, may scopeRule, decode rows.D
 		panic(fmt.Sprintf("table: the import %s needs a function that decides who may import", name))
 	}
 	query := livequery.New("csv_import_of_"+name, csvimport.ReadView)
-	follow(query, reads{"csv_imports": ""}, t.scope)
-	query.Key("csv_imports", "user_id")
+	follow(query, reads{"csv_imports": "", "csv_import_parts": "", "csv_import_pieces": "", "csv_import_problems": ""}, t.scope)
+	query.Key("csv_imports", "user_id").Key("csv_import_parts", "import_id").Key("csv_import_pieces", "import_id").Key("csv_import_problems", "import_id")
 	return listImport{importpage.NewList(importpage.List{
 		Name: name, Label: label, Query: query, May: may, ScopeOf: t.scopeOf,
 		Rights:     map[csvimport.Right]func(context.Context, string) error{},
@@ -135,7 +135,7 @@ func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *r
 // Allows implements csvimport.Host.
 func (h *host) Allows(ctx context.Context, ref csvimport.Ref, right csvimport.Right) (bool, error) {
 	err := h.cfg.importNamed(ref.Resource).Allow(ctx, ref.Scope, right)
-	if isRefusal(err) {
+	if isRefusal(err) || errors.Is(err, actors.ErrUnauthorized) {
 		return false, nil
 	}
 	return err == nil, err

@@ -2,12 +2,12 @@ package table_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"path"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -20,10 +20,9 @@ import (
 
 // nextStep returns the input of the job that the import of a page waits for.
 func (s site) nextStep(page *webtest.Page) csvimport.Step {
-	id := path.Base(page.URL())
-	number, err := strconv.Atoi(s.text(`SELECT step FROM csv_imports WHERE id = $1`, id))
-	must(s.t, err)
-	return csvimport.Step{ImportID: id, Number: number}
+	var imp csvimport.Import
+	must(s.t, json.Unmarshal([]byte(s.text(`SELECT document FROM csv_imports WHERE id = $1`, path.Base(page.URL()))), &imp))
+	return csvimport.Step{ImportID: imp.ID, Number: imp.JobStep}
 }
 
 // runImport performs the jobs of an import on an idle site, until it waits or has ended.
@@ -172,7 +171,7 @@ func TestImportStoresItsRowsInTheContextOfAsUser(t *testing.T) {
 			s := createShop(open(t)).serve(t, idle)
 			users = nil
 			s.runImport(s.confirmedCSV(s.ben, acme+"/categories", "Name\nTea\nJam"))
-			want(t, "users of the statements", fmt.Sprint(users), "[ben ben]")
+			want(t, "users of the statements", fmt.Sprint(users), "[ben]")
 		})
 	}
 }

@@ -39,7 +39,7 @@ func confirmCSV(page *webtest.Page) *webtest.Page {
 func listedErrors(page *webtest.Page) string {
 	var places []string
 	columns := page.Find("td[data-label=Column]")
-	for i, line := range page.Find("td[data-label=Line]") {
+	for i, line := range page.Find("#import-errors + .card td[data-label=Line]") {
 		places = append(places, strings.TrimSpace(line.Text()+" "+columns[i].Text()))
 	}
 	return strings.Join(places, ", ")
@@ -60,7 +60,7 @@ func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
 		s.exec(`INSERT INTO contacts (id, team_id, created, email, sku) VALUES
 			('a', 'beta', 1, 'cy@example.com', ''), ('b', 'acme', 1, 'old@example.com', 'O’K')`)
 		file := numberedCSV("E-mail,SKU,Level,Number", "cNN@example.com,,Low,NN", 300) +
-			"C0@example.com,\"o'k\n\",huge,=1+1\ncy@example.com,,HIGH,\nx@example.com,,,7\ny@example.com,,,,more\nTotal,,,44850\n"
+			"C0@example.com,\"o'k\n\",huge,=1+1\ncy@example.com,,HIGH,\nx@example.com,,,7\ny@example.com,,,,more\nE-mail,SKU,Level,Number\n"
 		page := checkCSV(s.ada, list, file)
 		want(t, "errors", listedErrors(page), "302 E-mail, 302 SKU, 302 Level, 302 Number, 304 Number, 305, 306")
 		download := s.download(s.ada, page.URL()+"/errors.csv")
@@ -82,7 +82,7 @@ func TestImportListsAllErrorsAndStoresTheOtherRows(t *testing.T) {
 		want(t, "found again", s.ada.Load(list + "/import").Find("#import a")[0].Attr("href"), page.URL())
 		s.waitForCount("csv_import_pieces", 0)
 		s.waitForCount("csv_import_keys", 0)
-		checkCSV(s.ada, list, file).Wait(".warning")
+		checkCSV(s.ada, list, file).Wait("#import-counts")
 		must(t, filepath.WalkDir(s.folder, func(path string, entry fs.DirEntry, err error) error {
 			if info, err := entry.Info(); err == nil && !entry.IsDir() && info.Size() == int64(len(file)) {
 				t.Errorf("the store still has %s", path)
@@ -97,9 +97,9 @@ func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
 		must(t, insertRow(s.database, s.categories, category{Name: "Tea, green"}))
 		page := attachCSV(s.ada.Load(acme+"/items/import"), "Article;Price;Stock;Status;Released;Category\nSencha;1,200;3;Active;03/04/27;tea, GREEN")
 		want(t, "questions", len(page.Find("fieldset")), 2)
-		wantPart(t, "remark", page.Text("#import-columns"), "Years of two digits are read as 1950 to 2029.")
-		page.Form("#import form").Fill("columns.0.field", "name").Fill("dates", "day").Fill("numbers", ".").Press("#import-check")
-		s.finishImport(s.ada, page).Form("#import form").Fill("dates", "month").Press("#import-confirm")
+		wantPart(t, "remark", page.Text("#import-columns"), "1950 to 2049")
+		page.Form("#import form").Fill("columns.0.field", "name").Fill("columns.4.dates", "day").Fill("columns.1.numbers", ".").Press("#import-check")
+		s.finishImport(s.ada, page).Form("#import form").Fill("columns.4.dates", "month").Press("#import-confirm")
 		page = s.finishImport(s.ada, page)
 		want(t, "rows after a confirmation with changes", s.count("items"), 0)
 		page.Form("#import form").Press("#import-confirm")
@@ -154,15 +154,15 @@ func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 func TestUnreadableFileIsRefusedWithItsCause(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
 		for content, cause := range map[string]string{
-			"PK\x03\x04\x14\x00":              "spreadsheet's own format",
-			"\xD0\xCF\x11\xE0\xA1":            "spreadsheet's own format",
-			"<html><table>":                   "web page",
-			"Name\n":                          "no rows",
-			" \n,,\n":                         "empty",
-			"Tea,12\nMilk,3":                  "no head",
-			"Name\nTea\n\"Milk\nWater":        "Line 3",
-			"Name\nCafé\nCaf\xE9":             "Line 3",
-			numberedCSV("Name", "x", 500_001): "the limit is 500,000",
+			"PK\x03\x04\x14\x00":   "spreadsheet's own format",
+			"\xD0\xCF\x11\xE0\xA1": "spreadsheet's own format",
+			"<html><table>":        "web page",
+			"Name\n":               "no rows",
+			" \n,,\n":              "empty",
+			strings.Repeat("Name,", 10_000) + "\nTea": "more than 200 columns",
+			"Name\nTea\n\"Milk\nWater":                "Line 3",
+			"Name,Town\n\"Tea,Rome\n\"Jam\",Bern":     "Line 2",
+			numberedCSV("Name", "x", 500_001):         "the limit is 500,000",
 		} {
 			page := attachCSV(s.ada.Load(acme+"/categories/import"), content)
 			wantPart(t, fmt.Sprintf("%.20q", content), page.Form(".import form").Errors()["file"], cause)

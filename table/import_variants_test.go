@@ -16,22 +16,51 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
-// importedSamples imports a file into the empty table of an idle site. It returns the export, or why it has not imported all rows.
-func (s site) importedSamples(content string) string {
+// importedSamples imports a file into the empty table of an idle site. The answers are like "head=none", and each must be to a question or
+// change a guess, unless its name ends with a question mark. It returns the export, or why it has not imported all rows.
+func (s site) importedSamples(content string, answers ...string) string {
 	s.exec(`DELETE FROM samples; DELETE FROM csv_imports`)
 	page := attachCSV(s.ada.Load(acme+"/samples/import"), content)
 	if s.count(`csv_imports`) == 0 {
 		return "refused: " + page.Form(".import form").Errors()["file"]
 	}
-	page = s.finishImport(s.ada, page)
+	page, unused := s.answer(page, answers)
+	if unused = slices.DeleteFunc(unused, func(answer string) bool { return strings.Contains(answer, "?=") }); len(unused) > 0 {
+		return fmt.Sprint("no control for ", unused)
+	}
 	if len(page.Find("#import-check, #import-errors")) > 0 {
 		return "refused: " + page.Text("#import section") + s.download(s.ada, page.URL()+"/errors.csv")
 	}
 	page.Form("#import form").Press("#import-confirm")
 	s.runImport(page)
 	return oldestFirst(exportOf(s.database, s.samples))
+}
+
+// answer gives each answer as soon as the page has its control. One whose name ends with a question mark is only for a question.
+func (s site) answer(page *webtest.Page, answers []string) (last *webtest.Page, unused []string) {
+	for unused = slices.Clone(answers); ; {
+		page = s.finishImport(s.ada, page)
+		form, before := page.Form("#import form"), len(unused)
+		unused = slices.DeleteFunc(unused, func(answer string) bool {
+			name, value, _ := strings.Cut(answer, "=")
+			selector := fmt.Sprintf("[name=%q]", strings.TrimSuffix(name, "?"))
+			if strings.HasSuffix(name, "?") {
+				selector = "fieldset " + selector
+			}
+			isOffered := len(page.Find(selector)) > 0
+			if isOffered {
+				form.Fill(strings.TrimSuffix(name, "?"), value)
+			}
+			return isOffered
+		})
+		if len(unused) == before {
+			return page, unused
+		}
+		form.Press("#import button[hidden]")
+	}
 }
 
 // oldestFirst reverses the rows of an export.
@@ -67,7 +96,12 @@ func TestVariantsOfAFileGiveTheSameRows(t *testing.T) {
 							strings.Split(`Café “Zoë”, 5" €|`+values[0]+"|", "|"), strings.Split(`O'Hara; Öl|`+values[1]+`|Café “Zoë”, 5" €`, "|")}
 						content, err := encoder.NewEncoder().String(saveVariant(t, rows, separator, layout))
 						must(t, err)
-						want(t, fmt.Sprintf("%s, %s, %q, layout %d", notation, name, separator, layout), s.importedSamples(content), clean)
+						answers := []string{"encoding?=" + name}
+						for column := range 8 {
+							mark := map[bool]string{false: ".", true: ","}[notation == "European"]
+							answers = append(answers, fmt.Sprintf("columns.%d.numbers?=%s", column, mark), fmt.Sprintf("columns.%d.unit?=0", column))
+						}
+						want(t, fmt.Sprintf("%s, %s, %q, layout %d", notation, name, separator, layout), s.importedSamples(content, answers...), clean)
 					}
 				}
 			}
@@ -96,26 +130,24 @@ func saveVariant(t *testing.T, rows [][]string, separator rune, layout int) stri
 func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
 		for content, result := range map[string]string{
-			"A,B\n4.91712E+12,1":                      "2,A,'4.91712E+12,\"A spreadsheet has shortened",
-			"A;B\nTea;1,23457E+11":                    "2,B,\"'1,23457E+11\",\"A spreadsheet has shortened",
-			"A,C\n'4.91712E+12,1.5E+11":               "\n'4.91712E+12,,150000000000,",
-			"A,Town,Phone\nMill, Inc,Rome,\nBo,Rome,": "2,,,This row has more cells",
-			"A,B\nTea,1,\nMilk,2,":                    "\nTea,1,,,,,,\r\nMilk,2,",
-			"A,D\nTea,4\nTotal,4\nMade by Shop,":      "4,,,\"This row looks like a footer",
-			"A,D\nTotal,4\nW,1\nX,1\nY,1\nZ,1":        "2,,,\"This row looks like a total",
-			"A,First,Second\nAnn,x,\nCy,B,C":          "\nAnn,,,,,,,\r\nCy,",
-			"Shop,Rome\nA,B\nTea,1":                   "H\r\nTea,1,",
-			"A,,\nA,Town,Phone\nTea,Rome,1":           "H\r\nTea,",
-			"F\n4.3.2027 9:05\n03/04/2027 9:05":       "Say what",
-			"F\n3/4/27 9:05":                          "Say what 3/4/27 means",
-			"F\n3/24/27 9:05\n3/4/50 9:05":            "2027-03-24 09:05:00,,\r\n,,,,,1950-03-04 09:05:00",
-			"F\n31.01.30 9:05":                        "a year of four digits",
-			"A,Town\nTotal,12 Rue Royale\nBP,Rome":    "\nTotal,,,,,,,\r\nBP,",
-			"A,B\nTea,1,\nMilk,2,\nJam,3":             "\nTea,1,,,,,,\r\nMilk,2,",
-			"Report,Shop,March\nA,B,Town\nTea,1,Rome": "H\r\nTea,1,",
-			"F\n24.03.27 9:05\n4-Mar-27 9:05":         "2027-03-24 09:05:00,,\r\n,,,,,2027-03-04 09:05:00",
-			"F\n27-03-04 9:05":                        "a year of four digits",
-			"D;F\n12,50-;04. Mrz 2027 9:05":           ",-12.50,,2027-03-04 09:05:00",
+			"A,B\n4.91712E+12,1":                                               "2,A,'4.91712E+12,\"A spreadsheet has shortened",
+			"A;B\nTea;1,23457E+11":                                             "2,B,\"'1,23457E+11\",\"A spreadsheet has shortened",
+			"A,C\n'4.91712E+12,1.5E+11":                                        "\n'4.91712E+12,,150000000000,",
+			"A,Town,Phone\nMill, Inc,Rome,\nBo,Rome,":                          "2,,,This row has more cells",
+			"A,B\nTea,1,\nMilk,2,":                                             "\nTea,1,,,,,,\r\nMilk,2,",
+			"F\n3/24/27 9:05\n3/4/50 9:05":                                     "2027-03-24 09:05:00,,\r\n,,,,,1950-03-04 09:05:00",
+			"A,Town\nTotal,12 Rue Royale\nBP,Rome":                             "\nTotal,,,,,,,\r\nBP,",
+			"A,B\nTea,1,\nMilk,2,\nJam,4":                                      "\nTea,1,,,,,,\r\nMilk,2,",
+			"F\n24.03.27 9:05\n4-Mar-27 9:05":                                  "2027-03-24 09:05:00,,\r\n,,,,,2027-03-04 09:05:00",
+			"D;F\n12,50-;04. Mrz 2027 9:05":                                    ",-12.50,,2027-03-04 09:05:00",
+			"A,B\n\"Tea\" ,1\n \"Jam, red\", \"5\" ":                           "\nTea,1,,,,,,\r\n\"Jam, red\",5,",
+			"A,B\n\"Big\" box,1\n5\" disk,3":                                   "\n\"\"\"Big\"\" box\",1,,,,,,\r\n\"5\"\" disk\",3,",
+			"\"Shop\nA,B\nTea,1":                                               "H\r\nTea,1,",
+			"sep=;\nA;B\nTea, green;1":                                         "H\r\n\"Tea, green\",1,",
+			"A,Town,B\nTea,Rome,1\n\"Mill,\"\"flour, bran\"\",2\"\nJam,Bern,5": "3,,,This row has far fewer cells",
+			"\uFEFFA\nCaf\xE9\nZo\uFFFD":                                       "2,A,Caf\uFFFD,\"A character of this cell is lost. Choose another encoding, or type the cell again.\"\r\n3,A",
+			"A,B,D\nTea,1.9999999999999998,$-\nJam,7,$ -  ":                    "\nTea,2,,0.00,,,,\r\nJam,7,,0.00,",
+			"Nr,A\n1,Tea\n2,Jam\n3,Oil":                                        "\nOil,",
 		} {
 			if got := s.importedSamples(content); !strings.Contains(got, result) {
 				t.Errorf("%q: got %q, want %q", content, got, result)

@@ -18,12 +18,13 @@ var (
 	placeholderOrWord = regexp.MustCompile(`\{\w+\}|[A-Za-z]+`)
 	tag               = regexp.MustCompile(`<[^>]*>`)
 	readAttribute     = regexp.MustCompile(` (?:aria-label|data-label|title|placeholder|alt)="([^"]*)"`)
+	encodings         = regexp.MustCompile(`(?s)<select[^>]* name="encoding".*?</select>`) // has their names, and how each reads the file
 	entity            = regexp.MustCompile(`&#?\w+;`)
 )
 
 // readable returns the texts of a page, with those in the attributes that people read or hear.
 func readable(page *webtest.Page) string {
-	markup := page.Find("body")[0].HTML()
+	markup := encodings.ReplaceAllString(page.Find("body")[0].HTML(), "")
 	text := page.Text("title") + " " + tag.ReplaceAllString(markup, " ")
 	for _, attribute := range readAttribute.FindAllStringSubmatch(markup, -1) {
 		text += " " + attribute[1]
@@ -56,28 +57,36 @@ func (s site) tourImport() map[string]string {
 	page := s.ada.Load(list + "/import")
 	page.Form(".import form").Submit()
 	see("no file", page)
-	for _, content := range []string{"PK\x03\x04\x14\x00", "<?xml", " \n", "Чай;12\nКофе;3", head, head + `"Чай`} {
+	for _, content := range []string{"PK\x03\x04\x14\x00", "<?xml", " \n", head, head + `"Чай`} {
 		see("refusal of "+content, upload(content))
 	}
-	page = see("asking for a column", upload("Что;Имя\nЧай;Кофе"))
+	page = see("asking for a head", upload("Что;Имя\nЧай;Кофе"))
+	page.Form("#import form").Fill("head", "1").Press("#import-check")
+	page = see("asking for a column", s.finishImport(s.ada, page))
 	page.Form("#import form").Press("#import-check")
 	see("no answer", page).Form("#import form").Press("#import-cancel")
 	see("cancelled", page)
 
 	page = see("asking", upload(file))
-	page.Form("#import form").Fill("dates", "day").Fill("numbers", ",").Press("#import-check")
+	page.Form("#import form").Fill("columns.5.dates", "day").Fill("columns.1.numbers", ",").Press("#import-check")
 	page = see("checked", s.finishImport(s.ada, see("checking", page)))
 	want(s.t, "pages of errors", len(page.Find("#page-right")), 1)
 	see("second page", s.ada.Load(page.URL()+"?page=2"))
 	read["errors.csv"] = s.download(s.ada, page.URL()+"/errors.csv")
-	page.Form("#import form").Fill("dates", "month").Press("#import-confirm")
+	page.Form("#import form").Fill("columns.5.dates", "month").Press("#import-confirm")
 	page = s.finishImport(s.ada, see("checking again", page))
 	page.Form("#import form").Press("#import-confirm")
 	see("done", s.finishImport(s.ada, see("storing", page)))
 	want(s.t, "stored", s.count(`items WHERE price = 120000 AND status = 'draft' AND released = '2027-03-04 00:00:00'`), 1)
 
+	s.exec(`UPDATE items SET stock = 4`)
+	page = s.ada.Load(page.URL())
+	page.Form("#import form").Press("#import-undo")
+	see("undone", s.finishImport(s.ada, see("undoing", page)))
+	read["kept.csv"] = s.download(s.ada, page.URL()+"/kept.csv")
+
 	page = see("repeated", upload(file))
-	page.Form("#import form").Fill("dates", "day").Fill("numbers", ",").Press("#import-check")
+	page.Form("#import form").Fill("columns.5.dates", "day").Fill("columns.1.numbers", ",").Press("#import-check")
 	must(s.t, s.perform("import_rows", s.nextStep(page), 13))
 	see("stopped", s.ada.Load(page.URL()))
 	see("recent", s.ada.Load(list+"/import"))
@@ -167,7 +176,7 @@ func inCyrillic(_, text string) string {
 func TestEachWordOfAnImportAndAnExportPassesTranslate(t *testing.T) {
 	withShop(t, func(t *testing.T, shop shop) {
 		s := defineShop(shop.database, &table.Locale{Language: "de-DE", Translate: inCyrillic}).serve(t, idle)
-		wantNoWords(t, s.tourImport(), func(word string) bool { return word != "UTF" && word != "MB" })
+		wantNoWords(t, s.tourImport(), func(word string) bool { return !slices.Contains([]string{"MB", "Mar", "Apr"}, word) })
 	})
 }
 

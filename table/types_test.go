@@ -63,7 +63,9 @@ func TestFieldsThatAreNoValueSurviveAnExportAndAnImport(t *testing.T) {
 
 		export := s.download(s.ada, acme+"/trips.csv")
 		want(t, "export", export, bom+"Fare;Hours;Latitude;Line;Stops\r\n\"12,50\";2;\"52,521\";north;3\r\n")
-		page := confirmCSV(uploadCSV(s.ada, acme+"/trips", export+"1;1;1;west;0\r\n"))
+		page := checkCSV(s.ada, acme+"/trips", export+"1;1;1;west;0\r\n")
+		wantPart(t, "counts", page.Text("#import-counts"), "Gleich: 1")
+		confirmCSV(chooseStored(page, "add"))
 		want(t, "error", page.Text("td.message"), "Geben Sie einen dieser Werte ein: North, South.")
 		want(t, "rows", s.count(`trips`), 2)
 		want(t, "equal rows", s.count(`trips WHERE fare = 1250 AND minutes = 120 AND latitude = 52.521`), 2)

@@ -25,7 +25,7 @@ const (
 )
 
 // runningStates are the values of csv_imports.state that an import leaves without its user.
-var runningStates = []string{"uploading", "preparing", "checking", "storing", "linking"}
+var runningStates = []string{"uploading", "reading", "preparing", "checking", "storing", "linking"}
 
 // trial is one import into a new database, by a new process.
 type trial struct {

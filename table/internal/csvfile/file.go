@@ -54,6 +54,7 @@ type Survey struct {
 	End       []Line `json:"end"`                   // the last rows below the head
 	FooterRow int    `json:"footer_line,omitempty"` // the first of them that may be no record, or 0
 	Totals    []int  `json:"totals,omitempty"`      // the numbers of the rows above it that may be sums
+	HasSums   bool   `json:"has_sums,omitempty"`    // some row is a sum that is hardly a coincidence
 
 	UsualCells int `json:"usual_cells"` // the number that most rows have
 }
@@ -132,6 +133,9 @@ func (f *File) survey() error {
 			f.UsualCells = width
 		}
 	}
+	if f.UsualCells > len(f.Head) && f.HeadRow != NoHead && 2*rowsByWidth[f.UsualCells] <= f.Count {
+		f.UsualCells = len(f.Head)
+	}
 	if f.HeadRow == NoHead {
 		f.Head = make([]string, min(f.UsualCells, MaxColumns))
 	}
@@ -139,6 +143,7 @@ func (f *File) survey() error {
 		f.End = append(f.End, lineOf(row))
 	}
 	f.FooterRow, f.Totals = totals.finish()
+	f.HasSums = totals.areSure
 	return nil
 }
 

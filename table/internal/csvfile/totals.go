@@ -67,7 +67,8 @@ func (l look) isSure() bool { return l.addends >= sureAddends || l.addends > 0 &
 
 // totalFinder gets the rows of a file in their order.
 type totalFinder struct {
-	last []Row // are not in the sums yet
+	first Row
+	last  []Row // are not in the sums yet
 
 	columns         []columnSums
 	rows, number    int // of the rows in the sums, and of the last one
@@ -76,6 +77,9 @@ type totalFinder struct {
 }
 
 func (t *totalFinder) add(row Row) {
+	if t.first.Cells == nil {
+		t.first = row
+	}
 	if t.last = append(t.last, row); len(t.last) > maxFooterRows {
 		t.pass(t.last[0], false)
 		t.last = t.last[1:]
@@ -159,9 +163,27 @@ func (t *totalFinder) finish() (footerRow int, totals []int) {
 		footerRow = t.last[start].Number
 	}
 	if !t.areSure {
-		return footerRow, nil
+		t.totals = nil
+	}
+	if footerRow == 0 && t.totals == nil && t.beginsWithTotal() {
+		t.totals, t.areSure = []int{t.first.Number}, true
 	}
 	return footerRow, slices.DeleteFunc(t.totals, func(number int) bool { return footerRow > 0 && number >= footerRow })
+}
+
+// beginsWithTotal reports whether each number of the first row is the sum of those below it.
+func (t *totalFinder) beginsWithTotal() (hasSum bool) {
+	for i, cell := range t.first.Cells[:min(len(t.first.Cells), len(t.columns))] {
+		a, below := amountOf(cell), t.columns[i].all
+		if below.add(amount{-a[0], -a[1]}); a == (amount{}) {
+			continue
+		}
+		if addends := below.addends - 2; addends < 2 || !below.equals(a) {
+			return false
+		}
+		hasSum = true
+	}
+	return hasSum
 }
 
 // hasGroupBelow reports whether a further total follows the one at an index of the last rows, with records between them.

@@ -168,7 +168,7 @@ func (r reader) lastControl() Control {
 	c := Control{Name: controlLast, Label: r.say(textLast), Value: strconv.Itoa(r.imp.lastRow()), Question: r.say(textAskLast), IsNumber: true}
 	for _, line := range end {
 		if footer > 0 && line.Number >= footer {
-			c.Options = append(c.Options, Option{strconv.Itoa(line.Number - 1), r.say(textLeaveFrom, "{line}", strconv.Itoa(line.Number)), line.Text})
+			c.Options = append(c.Options, Option{strconv.Itoa(r.imp.rowAbove(line.Number)), r.say(textLeaveFrom, "{line}", strconv.Itoa(line.Number)), line.Text})
 		}
 	}
 	c.Options = append(c.Options, Option{Value: strconv.Itoa(end[len(end)-1].Number), Label: r.say(textKeepAll)})

@@ -37,7 +37,7 @@ var (
 	textEncoding      = texts.New("Encoding")
 	textAskEncoding   = texts.New("The file does not say how it writes special characters. Which spelling is right?")
 	textSeparator     = texts.New("Separator")
-	textHead          = texts.New("Head")
+	textHead          = texts.New("Head row")
 	textAskHead       = texts.New("Which line has the names of the columns?")
 	textNoHead        = texts.New("No head")
 	textAllAreRecords = texts.New("All rows are records")
@@ -47,7 +47,7 @@ var (
 	textLeaveFrom     = texts.New("Leave out line {line} and all below it")
 	textKeepAll       = texts.New("Import all rows")
 	textTotals        = texts.New("Totals (lines {lines})")
-	textAskTotals     = texts.New("These lines have the sums of the rows above them: {lines}. Are they totals?")
+	textAskTotals     = texts.New("These lines have the sums of other rows: {lines}. Are they totals?")
 	textLeaveTotals   = texts.New("Leave them out")
 	textKeepTotals    = texts.New("Import them as records")
 	textShortRows     = texts.New("Rows with far fewer cells")
@@ -67,7 +67,7 @@ var (
 	textTotalsLeftOut = locale.NewPlural("1 total between the records is left out.", "{count} totals between the records are left out.")
 
 	textSeparators = map[rune]string{
-		',': texts.New("Commas"), ';': texts.New("Semicolons"), '\t': texts.New("Tabs"), '|': texts.New("Bars"),
+		',': texts.New("Commas"), ';': texts.New("Semicolons"), '\t': texts.New("Tab characters"), '|': texts.New("Vertical bars"),
 		csvfile.OneColumn: texts.New("One column"),
 	}
 )
@@ -76,7 +76,7 @@ var (
 var (
 	textMeaning     = texts.New("{example} means")
 	textAskMeaning  = texts.New("What does {example} mean in “{column}”?")
-	textUnit        = texts.New("Unit")
+	textUnit        = texts.New("Unit of the numbers")
 	textAskUnit     = texts.New("The head “{column}” may name another unit or currency than “{label}” has. How are its numbers stored?")
 	textStoredAs    = texts.New("{example} becomes {value}")
 	textLeaveColumn = texts.New("Leave the column out")

@@ -116,6 +116,9 @@ func (e *Engine) divide(ctx context.Context, into *rows.Importer, imp Import, fi
 		Format: file.Format, Survey: file.Survey, Totals: len(file.Totals), Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
 	}
 	imp.Survey.Totals = file.Totals[:min(len(file.Totals), maxShownTotals)]
+	if imp.IsExport && !file.HasSums { // its last row is a record of any shape
+		imp.Survey.FooterRow = 0
+	}
 	if err := e.copyRecords(ctx, into.Dialect, &imp, file); err != nil {
 		return err
 	}
@@ -165,11 +168,19 @@ func (imp Import) lastRow() int {
 	case imp.Answers[controlLast] != "":
 		return whole(imp.Answers[controlLast])
 	case imp.Survey.FooterRow > 0:
-		return imp.Survey.FooterRow - 1
+		return imp.rowAbove(imp.Survey.FooterRow)
 	case len(imp.Survey.End) > 0:
 		return imp.Survey.End[len(imp.Survey.End)-1].Number
 	}
 	return math.MaxInt
+}
+
+// rowAbove returns the number of the row above one of the last. It skips the empty rows between those.
+func (imp Import) rowAbove(number int) int {
+	if i := slices.IndexFunc(imp.Survey.End, func(line csvfile.Line) bool { return line.Number == number }); i > 0 {
+		return imp.Survey.End[i-1].Number
+	}
+	return number - 1
 }
 
 // isExport reports whether a file begins exactly as the list's export does.

@@ -58,7 +58,7 @@ func newListing(page, total int) (l Listing, skipped int) {
 	return l, (l.Pages.Number - 1) * rowsPerPage
 }
 
-// ReadView is the function of a live query of the table csv_imports. Each change of the other tables also changes that one.
+// ReadView is the function of a live query of the tables of imports.
 func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
 	if at.ID == "" {
 		const recent = `user_id = $1 AND resource = $2 AND scope = $3 AND state NOT IN ('uploading', 'expired') ORDER BY created DESC LIMIT $4`

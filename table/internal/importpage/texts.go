@@ -48,7 +48,7 @@ var (
 	textNoErrors = texts.New("The check has found no errors. Rows are only added, and no stored row is changed.")
 	textWillSkip = locale.NewPlural("1 of {total} rows will be skipped because of errors.", "{count} of {total} rows will be skipped because of errors.")
 	textSkipsAll = texts.New("The only row will be skipped because of errors.")
-	textMayRedo  = texts.New("You can download them, correct them and upload them afterwards.")
+	textMayRedo  = texts.New("You can download skipped rows, correct them and upload them afterwards.")
 	textLeftOut  = texts.New("These columns are left out: {columns}.")
 	textSkipped  = locale.NewPlural("Skipped because of errors: 1 row.", "Skipped because of errors: {count} rows.")
 	textLate     = locale.NewPlural("Of those, 1 row had passed the check.", "Of those, {count} rows had passed the check.")

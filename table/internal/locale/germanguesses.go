@@ -11,14 +11,14 @@ var germanOfFileGuesses = map[string]string{
 	"The file does not say how it writes special characters. Which spelling is right?": "" +
 		"Die Datei gibt nicht an, wie ihre Sonderzeichen kodiert sind. Welche Schreibweise ist richtig?",
 
-	"Separator":  "Trennzeichen",
-	"Commas":     "Kommas",
-	"Semicolons": "Semikolons",
-	"Tabs":       "Tabulatoren",
-	"Bars":       "Senkrechte Striche",
-	"One column": "Eine Spalte",
+	"Separator":      "Trennzeichen",
+	"Commas":         "Kommas",
+	"Semicolons":     "Semikolons",
+	"Tab characters": "Tabulatoren",
+	"Vertical bars":  "Senkrechte Striche",
+	"One column":     "Eine Spalte",
 
-	"Head": "Kopfzeile",
+	"Head row": "Kopfzeile",
 	"Which line has the names of the columns?": "Welche Zeile enthält die Spaltennamen?",
 	"No head":              "Keine Kopfzeile",
 	"All rows are records": "Alle Zeilen sind Einträge",
@@ -37,8 +37,8 @@ var germanOfFileGuesses = map[string]string{
 	"Import them as records":                           "Als Einträge importieren",
 	"1 total between the records is left out.":         "1 Summe zwischen den Einträgen wird ausgelassen.",
 	"{count} totals between the records are left out.": "{count} Summen zwischen den Einträgen werden ausgelassen.",
-	"These lines have the sums of the rows above them: {lines}. Are they totals?": "" +
-		"Diese Zeilen enthalten die Summen der Zeilen darüber: {lines}. Sind es Summenzeilen?",
+	"These lines have the sums of other rows: {lines}. Are they totals?": "" +
+		"Diese Zeilen enthalten die Summen anderer Zeilen: {lines}. Sind es Summenzeilen?",
 
 	"Rows with far fewer cells":       "Zeilen mit viel weniger Zellen",
 	"List them as errors":             "Als Fehler auflisten",
@@ -82,7 +82,7 @@ var germanOfColumnGuesses = map[string]string{
 	"A mistake, so the row is skipped":        "Ein Fehler, daher wird die Zeile übersprungen",
 	"Exactly this text":                       "Genau dieser Text",
 
-	"Unit":                      "Einheit",
+	"Unit of the numbers":       "Einheit",
 	"Without a conversion":      "Ohne Umrechnung",
 	"Divided by 100":            "Geteilt durch 100",
 	"Divided by 1,000":          "Geteilt durch 1.000",

@@ -97,7 +97,7 @@ var germanOfPages = map[string]string{
 	"1 of {total} rows will be skipped because of errors.":                              "1 von {total} Zeilen wird wegen Fehlern übersprungen.",
 	"{count} of {total} rows will be skipped because of errors.":                        "{count} von {total} Zeilen werden wegen Fehlern übersprungen.",
 	"The only row will be skipped because of errors.":                                   "Die einzige Zeile wird wegen Fehlern übersprungen.",
-	"You can download them, correct them and upload them afterwards.":                   "Sie können übersprungene Zeilen herunterladen, korrigieren und danach hochladen.",
+	"You can download skipped rows, correct them and upload them afterwards.":           "Sie können übersprungene Zeilen herunterladen, korrigieren und danach hochladen.",
 	"These columns are left out: {columns}.":                                            "Diese Spalten werden ausgelassen: {columns}.",
 	"Skipped because of errors: 1 row.":                                                 "Wegen Fehlern übersprungen: 1 Zeile.",
 	"Skipped because of errors: {count} rows.":                                          "Wegen Fehlern übersprungen: {count} Zeilen.",

@@ -1,0 +1,157 @@
+package table_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/japanese"
+
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+// cellsOf returns the rows of a table on a page, with | between their cells.
+func cellsOf(page *webtest.Page, table string) string {
+	var lines []string
+	for n := range page.Find(table + " tbody tr") {
+		var cells []string
+		for _, cell := range page.Find(fmt.Sprintf("%s tbody tr:nth-child(%d) > *", table, n+1)) {
+			cells = append(cells, cell.Text())
+		}
+		lines = append(lines, strings.Join(cells, "|"))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// wantQuestion checks that a file is imported only with answers, and then gives the rows of an export without its empty cells at the end.
+func (s site) wantQuestion(content, rows string, answers ...string) {
+	s.t.Helper()
+	wantPart(s.t, fmt.Sprintf("%.60q without an answer", content), s.importedSamples(content), "Your answer is needed")
+	s.wantSamples(content, rows, answers...)
+}
+
+func (s site) wantSamples(content, rows string, answers ...string) {
+	s.t.Helper()
+	var got []string
+	for line := range strings.Lines(strings.TrimPrefix(s.importedSamples(content, answers...), bom+"A,B,C,D,E,F,G,H\r\n")) {
+		got = append(got, strings.TrimRight(line, ",\r\n"))
+	}
+	want(s.t, fmt.Sprintf("%.60q with %v", content, answers), strings.Join(got, "\n"), rows)
+}
+
+// withSamples is for tests of how a file is read, which does not depend on the database.
+func withSamples(t *testing.T) site {
+	t.Parallel()
+	return createShop(openSQLite(t)).serve(t, idle)
+}
+
+func TestPreviewHasTheFirstAndTheLastRowsAsTheyWillBeStored(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		s.addCategories()
+		file := "Stock list\n" + numberedCSV("Name;Price;Stock;Status;Released;Category", " Item  NN;1.234,5;10;ACTIVE;24.3.2027 9:05;Tea", 300) +
+			"Last;much;10;draft;;\nErgebnis;;3010;;;\n"
+		page := uploadCSV(s.ada, acme+"/items", file)
+		page.Form("#import form").Fill("last", "303").Press("#import-check")
+		page.Wait("#import[data-state=checked]")
+		item := func(n int) string {
+			return fmt.Sprintf("%d|New row|Item %d|$1234.50|10|Active|Mar 24, 2027, 09:05|Tea\n", n+3, n)
+		}
+		want(t, "preview", cellsOf(page, "#import-preview"),
+			item(0)+item(1)+item(2)+item(3)+item(4)+"⋮\n"+item(298)+item(299)+"303|Has errors|Last|much|10|Draft||\n304|Left out|Ergebnis · 3010")
+		values := page.Form("#import form").Values()
+		want(t, "guesses", fmt.Sprint(values["encoding"], values["separator"], values["head"], values["last"]), "[UTF-8] [semicolon] [2] [303]")
+		wantPart(t, "notation", page.Text("#import-columns"), "A comma begins the decimals")
+		wantPart(t, "omissions", page.Text("#import section"), "The rows below line 303 are left out.")
+
+		page.Form("#import form").Fill("last", "1").Press("#import-again")
+		page.Wait("#import[data-state=asking]")
+		wantPart(t, "no rows", page.Text("#import section"), "no rows up to line 1")
+		page.Form("#import form").Fill("last", "4").Press("#import-check")
+		want(t, "status", confirmCSV(page).Text("#import-status"), "Imported 2 rows")
+	})
+}
+
+func TestTotalsAreFoundBySumsAndShapeInAnyLanguage(t *testing.T) {
+	s := withSamples(t)
+	const records, stored = "A,Town,D\nTea,Rome,10\nJam,Bern,20\nOil,Oslo,5\n", "Tea,,,10.00\nJam,,,20.00\nOil,,,5.00"
+	for _, footer := range []string{
+		"Total (3),,35", "Ergebnis,alle,35", "合計,,35.00", "Closing balance,,1234", `Итого,-,"$35,00"`, "Made by Shop", "\nPrinted,today,7",
+		"Total,all,35\nAverage,all,11.67", "Net,,35\nTax,,7\nGross,,42",
+	} {
+		s.wantQuestion(records+footer, stored, "last=4")
+	}
+	s.wantQuestion("A,D\nTea,4\nTotal,4", "Tea,,,4.00", "last=2")
+	s.wantQuestion("A,B\nTea,1\nMilk,2\nJam,3", "Tea,1\nMilk,2\nJam,3", "last=4")
+	s.wantQuestion("A,B\nAll,7\nTea,2\nJam,4\nOil,1", "Tea,2\nJam,4\nOil,1", "totals=leave")
+
+	const groups = "A,B\nTea,1\nJam,4\nFood,5\nOil,7\nWax,2\nOther,9\nAll,14"
+	s.wantQuestion(groups, "Tea,1\nJam,4\nOil,7\nWax,2", "last=6", "totals=leave")
+	s.wantSamples(groups, strings.TrimPrefix(groups, "A,B\n"), "last=8", "totals=keep")
+	s.wantSamples(records+"Total,Paris,12", stored+"\nTotal,,,12.00")
+}
+
+func TestEncodingIsAskedUnlessTheFileProvesIt(t *testing.T) {
+	s := withSamples(t)
+	for _, c := range []struct {
+		name, text string
+		encoding   encoding.Encoding
+	}{
+		{"Windows-1252", "Müller", charmap.Windows1252}, {"Windows-1250", "Łukasz", charmap.Windows1250},
+		{"Windows-1251", "Щука", charmap.Windows1251}, {"Mac Roman", "Zoë", charmap.Macintosh}, {"Shift-JIS", "山田ポ表", japanese.ShiftJIS},
+	} {
+		content, err := c.encoding.NewEncoder().String("A,Town\n" + c.text + ",Rome")
+		must(t, err)
+		wantPart(t, "answers", s.importedSamples(content), c.text+" "+c.name)
+		s.wantQuestion(content, c.text, "encoding="+c.name)
+	}
+	const mixed = "A\nCafé\nZo\xEB"
+	wantPart(t, "two encodings", s.importedSamples(mixed), "Zoë · CafÃ© Windows-1252")
+	wantPart(t, "two encodings as UTF-8", s.importedSamples(mixed, "encoding=UTF-8"), "A character of this cell is lost")
+}
+
+func TestHeadIsAskedUnlessTheFileProvesIt(t *testing.T) {
+	s := withSamples(t)
+	s.wantQuestion("Green tea\nBlack tea\nOolong", "Green tea\nBlack tea\nOolong", "head=none", "columns.0.field=a")
+	s.wantQuestion("Ann,x,y\nBo,y,x\nCy,A,B\nDi,x,x", "Ann\nBo\nCy\nDi", "head=none", "columns.0.field=a")
+	s.wantQuestion("Who,First,Second\nAnn,x,y\nCy,B,C", "Ann\nCy", "head=1", "columns.0.field=a")
+	s.wantQuestion("Shop,Rome\nA,B\nTea,1", "Tea,1", "head=2")
+	s.wantQuestion("Tea,12\nMilk,3", "Tea,12\nMilk,3", "head=none", "columns.0.field=a", "columns.1.field=b")
+	s.wantSamples("A\nTea", "A\nTea", "head=none")
+	s.wantSamples("A;\nTea;1", `"Tea;1"`, "separator=none")
+	s.wantSamples("A,Town,Phone,Fax\nTea,Rome,1,2\nJam,Bern\nOil,Oslo,,", "Tea\nJam\nOil", "short=keep")
+}
+
+func TestEachColumnIsAskedOnceWhatItsCellsDoNotProve(t *testing.T) {
+	s := withSamples(t)
+	s.wantQuestion("A;D\n"+strings.Repeat("Tea;1,200\n", 40)+"Slip;4,75", strings.Repeat("Tea,,,1200.00\n", 40)+"Slip,,,4.75", "columns.1.numbers=.")
+	s.wantSamples("A;C\nTea;1,200\nJam;4,75\nOil;0,5", "Tea,,1.2\nJam,,4.75\nOil,,0.5")
+	s.wantSamples("A;C\nTea;1,200\nJam;4,75\nOil;0,5", "Tea,,1200\nJam,,4.75\nOil,,0.5", "columns.1.numbers=.")
+	s.wantQuestion("A,D (cents)\nTea,1250\nJam,-5", "Tea,,,12.50\nJam,,,-0.05", "columns.1.unit=2")
+	s.wantQuestion("A,D (EUR)\nTea,12", "Tea", "columns.1.unit=leave")
+	s.wantQuestion("A,D €\nTea,12", "Tea,,,12.00", "columns.1.unit=0")
+	s.wantSamples("A,D ($)\nTea,12", "Tea,,,12.00")
+	s.wantQuestion("A,B\nTea,NULL\nJam,n/a\nOil,7", "Tea\nJam\nOil,7", "columns.1.words=empty")
+	s.wantQuestion("A,B\nNULL,-\nJam,7", ",0\nJam,7", "columns.0.words=empty", "columns.1.words=zero")
+
+	const day = ",,,,,"
+	s.wantQuestion("F\n12/31/30 9:05", day+"1930-12-31 09:05:00", "columns.0.years=1930")
+	s.wantSamples("F\n12/31/30 9:05", day+"2030-12-31 09:05:00", "columns.0.years=2000")
+	s.wantQuestion("F\n27-03-04 9:05", day+"2027-03-04 09:05:00", "columns.0.dates=year")
+	s.wantQuestion("F\n4.3.2027 9:05\n03/04/2027 9:05", day+"2027-03-04 09:05:00\n"+day+"2027-04-03 09:05:00", "columns.0.dates=day")
+	s.wantQuestion("F\n"+strings.Repeat("03/01/2027 9:05\n", 9)+"13/01/2027 9:05",
+		strings.Repeat(day+"2027-03-01 09:05:00\n", 9)+day+"2027-01-13 09:05:00", "columns.0.dates=month")
+}
+
+func TestUnknownLabelIsOneErrorHoweverManyRowsHaveIt(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		s.addCategories()
+		file := numberedCSV("Name,Price,Stock,Status,Category", "Item NN,1,1,draft,Teaa", 600) + "Bad,x,1,draft,Teaa\nOne,1,1,draft,Oil\nGood,1,1,draft,Tea"
+		page := checkCSV(s.ada, acme+"/items", file)
+		want(t, "errors", listedErrors(page), "2 Category, 602 Price, 603 Category")
+		wantPart(t, "message", page.Text("td.message"), "601 rows have it.")
+		want(t, "status", confirmCSV(page).Text("#import-status"), "Imported 1 row")
+		want(t, "lines of the skipped rows", strings.Count(s.download(s.ada, page.URL()+"/skipped.csv"), "\n"), 603)
+	})
+}
