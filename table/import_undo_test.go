@@ -67,7 +67,7 @@ func TestUndoNeedsItsOwnRightAndContinuesAfterAStop(t *testing.T) {
 	withShop(t, func(t *testing.T, shop shop) {
 		var p *program
 		s := shop.serve(t, idle, func(served *program) { p = served })
-		page := s.confirmedCSV(s.ada, acme+"/categories", numberedCSV("Name", "Name NN", 600))
+		page := s.confirmedCSV(s.ada, acme+"/categories", numberedCSV("Name", "Name NN", 2100))
 		must(t, s.perform("import_rows", s.nextStep(page), 1))
 		must(t, s.perform("import_rows", s.nextStep(page), 1))
 		page = s.ada.Load(page.URL())
@@ -82,7 +82,7 @@ func TestUndoNeedsItsOwnRightAndContinuesAfterAStop(t *testing.T) {
 
 		p.denied = ""
 		page.Form("#import form").Press("#import-undo")
-		want(t, "status", s.finishImport(s.ada, page).Text("#import-status"), "Took back 500 rows")
+		want(t, "status", s.finishImport(s.ada, page).Text("#import-status"), "Took back 2,000 rows")
 		want(t, "rows", s.count("categories"), 0)
 	})
 }
@@ -119,9 +119,9 @@ func TestUndoInAnExistingTableSaysBeforehandThatUpdatesStay(t *testing.T) {
 	withOffice(t, func(t *testing.T, o office) {
 		o.exec(`INSERT INTO "Sales Region" ("Code", "Name") VALUES ('n/e', 'Northeast')`)
 		s := o.shop.serve(t, func(p *program) { addList(p, "regions", o.regions) })
-		page := chooseStored(uploadCSV(s.ada, acme+"/regions", "Code,Name\nn/e,Far east\ns,South"), "update:code")
+		page := chooseStored(uploadCSV(s.ada, acme+"/regions", "Code,Name\nn/e,Far east\nw,West"), "update:code")
 		wantPart(t, "check", page.Text("#import section"), "Updates of this list cannot be taken back.")
 		undoCSV(confirmCSV(page))
-		want(t, "rows", o.text(`SELECT string_agg("Name", ' ') FROM "Sales Region"`), "Far east")
+		want(t, "rows", o.text(`SELECT string_agg("Name", ' ') FROM "Sales Region" WHERE "Code" IN ('n/e', 'w')`), "Far east")
 	})
 }

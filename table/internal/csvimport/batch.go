@@ -13,7 +13,7 @@ import (
 )
 
 // batchTime ends a transaction that writes rows. On SQLite, all other writers wait for that long.
-const batchTime = 80 * time.Millisecond
+const batchTime = 70 * time.Millisecond
 
 // batch is what one transaction adds to an import. The counts of next do not include its lists yet.
 type batch struct {

@@ -6,8 +6,6 @@ package csvimport
 import (
 	"slices"
 	"strconv"
-	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/text/width"
 
@@ -49,9 +47,6 @@ func (c *Clues) see(n Notation) {
 
 // narrow returns a cell with ordinary spaces, and without full-width digits and marks.
 func narrow(cell string) string {
-	if !strings.ContainsFunc(cell, func(r rune) bool { return r <= ' ' || r >= utf8.RuneSelf-1 }) { // most cells need nothing
-		return cell
-	}
 	return tidy.Words(width.Fold.String(cell))
 }
 

@@ -11,7 +11,7 @@ import (
 
 // A piece ends with the row that reaches one of these limits. A job checks or stores one piece.
 const (
-	pieceRows  = 250
+	pieceRows  = 1000
 	pieceBytes = 256 << 10
 )
 
@@ -99,6 +99,6 @@ func (w *pieceWriter) flush(ctx context.Context) error {
 	}
 	w.unsaved, w.unsavedBytes = nil, 0
 	return w.engine.writeAtStep(ctx, w.imp, func(ctx context.Context, tx *sql.Tx) error {
-		return insertAll(ctx, tx, "csv_import_pieces (import_id, first_row, content)", values)
+		return w.engine.insertAll(ctx, tx, "csv_import_pieces (import_id, first_row, content)", values)
 	})
 }

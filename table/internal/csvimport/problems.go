@@ -47,5 +47,5 @@ func (r run) saveProblems(ctx context.Context, tx *sql.Tx, problems []Problem) e
 	for _, p := range problems {
 		values = append(values, []any{r.imp.ID, p.Row, p.Order, p.Head, p.Cell, p.Message})
 	}
-	return insertAll(ctx, tx, "csv_import_problems (import_id, line, number, head, cell, message)", values)
+	return r.insertAll(ctx, tx, "csv_import_problems (import_id, line, number, head, cell, message)", values)
 }

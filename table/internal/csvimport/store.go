@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// rowsPerGroup is the number of rows that are added or taken back together. A batch can end only between two groups.
-const rowsPerGroup = 50
+// cellsPerGroup limits the rows that are added together. A batch can end only between two groups.
+const cellsPerGroup = 1500
 
 // storer stores the rest of one piece.
 type storer struct {
@@ -69,9 +69,10 @@ func (s *storer) addGroup(ctx context.Context, b *batch, rest []csvfile.Row) (pa
 	if !s.into.InsertsInBulk() || b.next.Position < s.singleUntil {
 		return 0, nil
 	}
+	const leastCells = 6 // a row has a cost of its own
 	var numbers []int
 	var group []rows.ImportedRow
-	for ; passed < len(rest) && len(group) < rowsPerGroup; passed++ {
+	for ; passed < len(rest) && len(group)*max(len(s.fields), leastCells) < cellsPerGroup; passed++ {
 		e, isStored := s.entries[rest[passed].Number]
 		if isStored && (s.verdicts[e.Number].Action == Update || len(e.Problems) > 0) {
 			break

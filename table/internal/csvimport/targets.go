@@ -42,7 +42,7 @@ func (r run) saveTargets(ctx context.Context, tx *sql.Tx, k targets) error {
 			values = append(values, []any{r.imp.ID, string(d), target})
 		}
 	}
-	return insertAll(ctx, tx, "csv_import_keys (import_id, digest, target)", values)
+	return r.insertAll(ctx, tx, "csv_import_keys (import_id, digest, target)", values)
 }
 
 func (r run) readTargets(ctx context.Context, digests []digest) (targets, error) {
@@ -79,16 +79,6 @@ func (r run) readTargets(ctx context.Context, digests []digest) (targets, error)
 }
 
 // insertAll adds rows to a table with its list of columns. It leaves out those that the table has.
-func insertAll(ctx context.Context, tx *sql.Tx, into string, values [][]any) error {
-	if len(values) == 0 {
-		return nil
-	}
-	for some := range slices.Chunk(values, valuesPerStatement/len(values[0])) {
-		args := slices.Concat(some...)
-		lists := statement.Lists(len(args), len(values[0]))
-		if _, err := tx.ExecContext(ctx, "INSERT INTO "+into+" VALUES "+lists+" ON CONFLICT DO NOTHING", args...); err != nil {
-			return err
-		}
-	}
-	return nil
+func (e *Engine) insertAll(ctx context.Context, tx *sql.Tx, into string, values [][]any) error {
+	return statement.WriteLists(ctx, tx, e.isPostgres, "INSERT INTO "+into+" VALUES ", " ON CONFLICT DO NOTHING", values)
 }

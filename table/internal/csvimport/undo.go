@@ -10,6 +10,9 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
+// rowsPerUndo is the number of rows that are taken back together. A batch can end only between two such groups.
+const rowsPerUndo = 50
+
 // maxJoinedRows limits the rows that are taken back together because they refer to each other in a cycle.
 const maxJoinedRows = 1000
 
@@ -49,7 +52,7 @@ func (r run) undoPart(ctx context.Context) error {
 		return err
 	}
 	return r.inBatches(ctx, r.imp.Position+len(part), Undone, func(ctx context.Context, b *batch) error {
-		size := rowsPerGroup
+		size := rowsPerUndo
 		if !r.into.InsertsInBulk() { // each row has statements of its own
 			size /= 5
 		}

@@ -17,11 +17,9 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-// The number of values in one statement of InsertAll. The driver of SQLite needs quadratic time for them.
-const (
-	valuesOnSQLite   = 100
-	valuesOnPostgres = 2000
-)
+// sharedIDLength is the number of characters with which the ids of InsertAll begin alike. Their entries then share a few pages of the primary
+// key's index, and 110 random bits remain.
+const sharedIDLength = 4
 
 var (
 	textRowRefused   = texts.New("The database does not allow these values.")
@@ -93,8 +91,8 @@ func (r *Rows) insertEach(ctx context.Context, tx *sql.Tx, rows []ImportedRow) (
 // insertTogether needs rows whose references are checked.
 func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, isPostgres bool, rows []ImportedRow) (ids []string, err error) {
 	var names []string
-	var values []any
-	now := time.Now().UnixMicro()
+	values := make([][]any, len(rows))
+	now, shared := time.Now().UnixMicro(), rand.Text()[:sharedIDLength]
 	for i, imported := range rows {
 		row := copyOf(imported.row)
 		r.detach(row)
@@ -102,24 +100,20 @@ func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, isPostgres bool, 
 		if err != nil {
 			return nil, err
 		}
-		ids = append(ids, rand.Text())
+		ids = append(ids, shared+rand.Text()[sharedIDLength:])
 		cells = append(cells, cell{"id", ids[i]}, cell{"created", now + int64(i)}) // the list has the order of the file
 		if r.scopeColumn != "" {
 			cells = append(cells, cell{r.scopeColumn, r.scope})
 		}
 		for _, c := range cells {
-			if values = append(values, c.value); i == 0 {
+			if values[i] = append(values[i], c.value); i == 0 {
 				names = append(names, statement.Quote(c.column))
 			}
 		}
 	}
-	limit := valuesOnSQLite
-	if isPostgres {
-		limit = valuesOnPostgres
-	}
 	start := "INSERT INTO " + statement.Quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES "
 	slog.DebugContext(ctx, "write rows", "sql", start+"...")
-	return ids, statement.WriteLists(ctx, tx, isPostgres, start, len(names), slices.Chunk(values, max(limit/len(names), 1)*len(names)))
+	return ids, statement.WriteLists(ctx, tx, isPostgres, start, "", values)
 }
 
 // Update gives the stored row with an id the values of some fields, if it still has a version. It reports a refusal as Insert does. The

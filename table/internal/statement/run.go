@@ -5,8 +5,8 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
-	"iter"
 	"log/slog"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -74,21 +74,29 @@ func Write(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64
 	return result.RowsAffected()
 }
 
-// WriteLists runs a statement that ends with VALUES for each group of values, which it divides into lists of a width. SQLite compiles the
-// statement once for groups of the same size. The driver of PostgreSQL keeps its statements itself.
-func WriteLists(ctx context.Context, tx *sql.Tx, isPostgres bool, start string, width int, groups iter.Seq[[]any]) (err error) {
-	prepared := map[int]*sql.Stmt{} // the end of the transaction closes them
-	for values := range groups {
-		if isPostgres {
-			_, err = tx.ExecContext(ctx, start+Lists(len(values), width), values...)
-		} else {
-			if prepared[len(values)] == nil {
-				list := "(?" + strings.Repeat(", ?", width-1) + ")" // the driver binds these faster than numbered ones
-				if prepared[len(values)], err = tx.PrepareContext(ctx, start+list+strings.Repeat(", "+list, len(values)/width-1)); err != nil {
-					return err
-				}
+// valuesPerWrite limits a statement of WriteLists. SQLite copies each page that a statement changes, so few large ones are cheaper.
+const valuesPerWrite = 2000
+
+// WriteLists inserts rows of the same width with few statements. Their lists of values stand between a start and an end. SQLite compiles
+// a full statement only once, and the driver of PostgreSQL keeps its statements itself.
+func WriteLists(ctx context.Context, tx *sql.Tx, isPostgres bool, start, end string, rows [][]any) (err error) {
+	if len(rows) == 0 {
+		return nil
+	}
+	width := len(rows[0])
+	list := "(?" + strings.Repeat(", ?", width-1) + ")" // the driver of SQLite binds these faster than numbered ones
+	prepared := map[int]*sql.Stmt{}                     // the end of the transaction closes them
+	for some := range slices.Chunk(rows, max(valuesPerWrite/width, 1)) {
+		switch values := slices.Concat(some...); {
+		case isPostgres:
+			_, err = tx.ExecContext(ctx, start+numberedLists(len(values), width)+end, values...)
+		case prepared[len(some)] == nil:
+			if prepared[len(some)], err = tx.PrepareContext(ctx, start+list+strings.Repeat(", "+list, len(some)-1)+end); err != nil {
+				return err
 			}
-			_, err = prepared[len(values)].ExecContext(ctx, values...)
+			fallthrough
+		default:
+			_, err = prepared[len(some)].ExecContext(ctx, values...)
 		}
 		if err != nil {
 			return err
@@ -97,8 +105,8 @@ func WriteLists(ctx context.Context, tx *sql.Tx, isPostgres bool, start string, 
 	return nil
 }
 
-// Lists returns a number of parameters in lists of a width, like ($1, $2), ($3, $4).
-func Lists(count, width int) string {
+// numberedLists returns a number of parameters in lists of a width, like ($1, $2), ($3, $4).
+func numberedLists(count, width int) string {
 	lists := []byte("(")
 	for n := 1; n <= count; n++ {
 		lists = strconv.AppendInt(append(lists, '$'), int64(n), 10)

@@ -14,10 +14,17 @@ var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n", "\f",
 // Words returns the clean form of a text without line breaks: it has one space between its words, nothing invisible around it, and é as
 // one character. The joiners inside of emoji and of Persian words stay.
 func Words(text string) string {
+	if isCleanASCII(text) { // as most cells of an import are
+		return text
+	}
 	words := strings.FieldsFunc(strings.Map(dropStray, text), func(r rune) bool {
 		return unicode.IsSpace(r) && r != '\u3000' // Japanese names have this wide space on purpose
 	})
 	return norm.NFC.String(TrimEnd(strings.TrimLeftFunc(strings.Join(words, " "), isInvisible)))
+}
+
+func isCleanASCII(text string) bool {
+	return !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) && !strings.Contains(" "+text+" ", "  ")
 }
 
 // Paragraphs returns the clean form of a text with line breaks: it has no blank lines around it, \n for each line break, and é as
