@@ -65,8 +65,8 @@ func TestManyWritersAndTwoImportsAtOnceLoseAndDoubleNothing(t *testing.T) {
 		must(t, errors.Join(failures...))
 		want(t, "positions", s.count(`(SELECT DISTINCT position FROM bill_lines WHERE bill_id = 'm1') AS p`), 14)
 
-		file := numberedCSV("Email", "cNN@example.com", 200)
-		pages := []*webtest.Page{s.confirmedCSV(s.ada, acme+"/contacts", file), s.confirmedCSV(s.ben, acme+"/contacts", file)}
+		low, high := numberedCSV("Email,Level", "cNN@example.com,low", 200), numberedCSV("Email,Level", "cNN@example.com,high", 200)
+		pages := []*webtest.Page{s.confirmedCSV(s.ada, acme+"/contacts", low), s.confirmedCSV(s.ben, acme+"/contacts", high)}
 		for _, page := range pages {
 			users.Go(func() { s.runImport(page) })
 		}

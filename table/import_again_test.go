@@ -34,9 +34,9 @@ func TestCorrectedFileAddsOnlyTheRowsThatTheListLacks(t *testing.T) {
 		s.addCategories()
 		s.exec(`INSERT INTO items (id, team_id, created, name, price, stock, status) VALUES ('theirs', 'beta', 1, 'Twin', 100, 1, 'draft')`)
 		file := numberedCSV("Name,Price,Stock,Status,Released,Category\nTwin,1,1,draft,,", "Item NN,1.5,3,Draft,2027-03-04 09:05,tea", 300)
-		confirmCSV(uploadCSV(s.ada, acme+"/items", file+"Twin,one,1,draft,,\nEnd,1,1,draft,,"))
+		confirmCSV(uploadCSV(s.ada, acme+"/items", file+"Twin,one,1,draft,,\nEnd,1,1,draft,2027-03-04 09:05,Jam"))
 
-		page := checkCSV(s.ben, acme+"/items", file+"Twin,1.00,1,draft,,\nEnd,1,1,draft,,")
+		page := checkCSV(s.ben, acme+"/items", file+"Twin,1.00,1,draft,,\nEnd,1,1,draft,2027-03-04 09:05,Jam")
 		want(t, "counts", page.Text("#import-counts"), "New: 1. Changed: 0. Equal: 302. With errors: 0.")
 		wantPart(t, "result", confirmCSV(page).Text("#import"), "Skipped because the list had them: 302 rows.")
 		want(t, "rows", s.count(`items WHERE team_id = 'acme'`), 303)
@@ -48,13 +48,58 @@ func TestCorrectedFileAddsOnlyTheRowsThatTheListLacks(t *testing.T) {
 	})
 }
 
-func TestSecondCheckOfAFileWarnsOnceTheFirstHasStoredIt(t *testing.T) {
+func TestConfirmationChecksAgainIfOtherRowsAreEqualByThen(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
-		first, second := checkCSV(s.ada, acme+"/categories", "Name\nTea"), checkCSV(s.ada, acme+"/categories", "Name\nTea")
+		first, second := checkCSV(s.ada, acme+"/categories", "Name\nTea\nJam"), checkCSV(s.ben, acme+"/categories", "Name\nTea\nJam\nOil")
 		confirmCSV(first)
-		second.Wait(".warning")
-		second.Form("#import form").Press("#import-again")
-		second.WaitText("#import-status", "The list already has all rows")
+		second.Form("#import form").Press("#import-confirm")
+		second.WaitText("#import:has(.warning) #import-status", "Ready to import 1 row")
+
+		undoCSV(first)
+		second.Form("#import form").Press("#import-confirm")
+		second.WaitText("#import:has(.warning) #import-status", "Ready to import 3 rows")
+		want(t, "rows before the third confirmation", s.count("categories"), 0)
+		want(t, "status", confirmCSV(second).Text("#import-status"), "Imported 3 rows")
+	})
+}
+
+func TestFileIsNotStoredTwiceAtOnce(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		second := s.finishImport(s.ben, attachCSV(s.ben.Load(acme+"/categories/import"), "Name\nTea"))
+		s.confirmedCSV(s.ada, acme+"/categories", "Name\nTea")
+		second.Form("#import form").Press("#import-confirm")
+		wantPart(t, "alert", second.Form("#import form").Alert(), "Another import is storing this file")
+	}, idle)
+}
+
+func TestRowsOfARecentImportAreEqualAlthoughTheyWereStoredDifferently(t *testing.T) {
+	withWorkshop(t, func(t *testing.T, w *workshop) {
+		w.items.OnWrite(func(_ context.Context, _ *sql.Tx, write table.Write[item, teamID]) error {
+			write.After.Notes += " (imported)"
+			return nil
+		})
+		for _, c := range []struct{ reason, list, file string }{
+			{"a function has altered them", "items", "Name,Price,Stock,Status,Notes\nA,1,2,draft,a\nB,3,4,draft,b\nC,5,9,WRONG,c"},
+			{"the row to which they refer was skipped", "orders", "Subject,Status,After\nFirst,WRONG,\nNext,open,First\nLast,open,First"},
+			{"their user does not see them", "orders", "Subject,Status\nPump,open\nDoor,open\nPipe,WRONG"},
+		} {
+			confirmCSV(uploadCSV(w.ben, acme+"/"+c.list, c.file))
+			right := map[string]string{"items": "draft", "orders": "open"}[c.list]
+			page := checkCSV(w.ben, acme+"/"+c.list, strings.Replace(c.file, "WRONG", right, 1))
+			want(t, c.reason, page.Text("#import-counts"), "New: 1. Changed: 0. Equal: 2. With errors: 0.")
+		}
+		w.ben.Header.Set("User", "dee")
+		want(t, "for another technician", checkCSV(w.ben, acme+"/orders", "Subject,Status\nPump,open").Text("#import-status"), "Ready to import 1 row")
+	})
+}
+
+func TestSkippedRowsAreNotReadAsAnExport(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		page := uploadCSV(s.ada, acme+"/items", "Name,Price,Stock,Status,Notes,Released,Category\nB,1.200,3,drft,,,")
+		page.Form("#import form").Fill("columns.1.numbers", ",").Press("#import-check")
+		page.Wait("#import[data-state=checked]")
+		page = uploadCSV(s.ada, acme+"/items", s.download(s.ada, page.URL()+"/skipped.csv"))
+		want(t, "question", page.Text("legend"), "What does 1.200 mean in “Price”?")
 	})
 }
 
@@ -116,6 +161,35 @@ func TestUpdateReachesOnlyVisibleRowsAndPassesTheFunctionForWrites(t *testing.T)
 		want(t, "refusal", page.Text("td.message"), "That is too much.")
 		want(t, "prices", w.count(`orders WHERE id = 'roof' AND price = 700 OR id = 'boiler' AND price = 500`), 2)
 	})
+}
+
+func TestUpdateOfAnExportLeavesAReferenceWhoseLabelSeveralRowsHave(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		s.exec(`CREATE UNIQUE INDEX items_name ON items (team_id, name); INSERT INTO categories VALUES ('t1', 'acme', 1, 'Tea'), ('t2', 'acme', 2, 'Tea');
+			INSERT INTO items (id, team_id, created, name, price, stock, status, category_id) VALUES ('a', 'acme', 1, 'Sencha', 100, 1, 'draft', 't2')`)
+		file := strings.Replace(s.download(s.ada, acme+"/items.csv"), "1.00", "2.00", 1) + "Matcha,7,9,draft,,,Tea"
+		page := confirmCSV(chooseStored(uploadCSV(s.ada, acme+"/items", file), "update:name"))
+		want(t, "errors", listedErrors(page), "3 Category")
+		want(t, "rows", s.count(`items WHERE price = 200 AND category_id = 't2'`), 1)
+		wantPart(t, "earlier values", s.download(s.ada, page.URL()+"/changes.csv"), "2,Sencha,Price,'$1.00,'$2.00")
+	})
+}
+
+func TestReferenceToARowOfTheFileDoesNotOverwriteALaterChange(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		s.exec(`CREATE UNIQUE INDEX samples_a ON samples (a); INSERT INTO samples (id, created, a) VALUES ('ann', 1, 'Ann'), ('bo', 2, 'Bo')`)
+		page, _ := s.answer(attachCSV(s.ada.Load(acme+"/samples/import"), "A,H\nBoss,\nAnn,Boss\nBo,Boss"), []string{"stored=update:a"})
+		page.Form("#import form").Press("#import-confirm")
+		must(t, s.perform("import_rows", s.nextStep(page), 1))
+		must(t, editRow(s.database, s.samples, "ann", func(row *sample) { row.HID = "bo" }))
+		page = s.finishImport(s.ada, page)
+		want(t, "errors", listedErrors(page), "3 H")
+		want(t, "references", s.count(`samples WHERE h_id = 'bo' OR id = 'bo' AND h_id IS NOT NULL`), 2)
+
+		page.Form("#import form").Press("#import-undo")
+		s.runImport(page)
+		want(t, "after the undo", s.text(`SELECT string_agg(a, ' ') FROM samples WHERE h_id IS NULL`), "Bo")
+	}, idle)
 }
 
 func TestUpdateNeedsItsOwnRight(t *testing.T) {

@@ -84,12 +84,35 @@ func TestTotalsAreFoundBySumsAndShapeInAnyLanguage(t *testing.T) {
 	}
 	s.wantQuestion("A,D\nTea,4\nTotal,4", "Tea,,,4.00", "last=2")
 	s.wantQuestion("A,B\nTea,1\nMilk,2\nJam,3", "Tea,1\nMilk,2\nJam,3", "last=4")
-	s.wantQuestion("A,B\nAll,7\nTea,2\nJam,4\nOil,1", "Tea,2\nJam,4\nOil,1", "totals=leave")
-
-	const groups = "A,B\nTea,1\nJam,4\nFood,5\nOil,7\nWax,2\nOther,9\nAll,14"
-	s.wantQuestion(groups, "Tea,1\nJam,4\nOil,7\nWax,2", "last=6", "totals=leave")
-	s.wantSamples(groups, strings.TrimPrefix(groups, "A,B\n"), "last=8", "totals=keep")
+	s.wantQuestion("A,Town,D\nTea,,10\nJam,Bern,20\nOil,Oslo,5\nClosing balance,,1234", stored, "last=4")
+	s.wantQuestion("A,D\nTea,3.33\nJam,3.33\nOil,3.33\nAll,10.00", "Tea,,,3.33\nJam,,,3.33\nOil,,,3.33", "last=4")
+	s.wantQuestion(records+"\n"+numberedCSV("Name,Town,Sum", "Other,Rome,NN", 12), stored, "last=4")
 	s.wantSamples(records+"Total,Paris,12", stored+"\nTotal,,,12.00")
+}
+
+func TestLinesBetweenTheRecordsCanBeLeftOut(t *testing.T) {
+	s := withSamples(t)
+	const stored = "Tea,1\nJam,4\nOil,7\nWax,2"
+	s.wantQuestion("A,B\nAll,14\nTea,1\nJam,4\nOil,7\nWax,2", stored, "omit=2")
+	s.wantQuestion("A,B\nTea,1\nJam,4\nFood,5\nOil,7\nWax,2\nOther,9\nAll,14", stored, "last=6", "omit=4")
+	s.wantQuestion("A,B\nFood,5\nTea,1\nJam,4\nOther,9\nOil,7\nWax,2\nAll,14", stored, "last=7", "omit=2, 5")
+	s.wantQuestion("A,Town,B,Mean\nTea,x,1,3\nJam,x,4,5\nSum,,5,4\nOil,y,7,1\nWax,y,2,1\nSum,,9,1", stored, "last=6", "omit=4")
+	s.wantQuestion("A,Town,B\n---,---,---\nFOOD,,\nTea,x,1\nJam,x,4\nOTHER,,\nOil,y,7\nWax,y,2", stored, "omit=2, 3, 6")
+	s.wantQuestion("A,B\nAll,14\nTea,1\nJam,4\nOil,7\nWax,2", "All,14\n"+stored, "omit=-")
+	s.wantSamples("A,B\nTea,1\nOwn,8\nOdd,3\nJam,4\nOil,7\nOne,6\nWax,2", stored, "omit=7; 3 – 4")
+
+	page := s.finishImport(s.ada, attachCSV(s.ada.Load(acme+"/samples/import"), "A\nTea"))
+	page.Form("#import form").Fill("omit", "the second").Press("#import-again")
+	want(t, "no list", page.Form("#import form").Errors()["omit"], "Enter numbers of lines, like 5, 9-12.")
+}
+
+func TestWholeRowInOneCellIsNoRecord(t *testing.T) {
+	s := withSamples(t)
+	for _, padding := range []string{"", ",,"} {
+		file := "A,Town,B\nTea,Rome,1\n" + `"Mill,""flour, bran"",2"` + padding + "\nJam,Bern,5"
+		s.wantQuestion(file, "Tea,1\nJam,5", "omit=3")
+		wantPart(t, "as a record", s.importedSamples(file, "omit=-"), "3,,,This row has far fewer cells")
+	}
 }
 
 func TestEncodingIsAskedUnlessTheFileProvesIt(t *testing.T) {
@@ -106,6 +129,7 @@ func TestEncodingIsAskedUnlessTheFileProvesIt(t *testing.T) {
 		wantPart(t, "answers", s.importedSamples(content), c.text+" "+c.name)
 		s.wantQuestion(content, c.text, "encoding="+c.name)
 	}
+	s.wantQuestion(bom+"A\nZo\xEB", "Zoë", "encoding=Windows-1252")
 	const mixed = "A\nCafé\nZo\xEB"
 	wantPart(t, "two encodings", s.importedSamples(mixed), "Zoë · CafÃ© Windows-1252")
 	wantPart(t, "two encodings as UTF-8", s.importedSamples(mixed, "encoding=UTF-8"), "A character of this cell is lost")
@@ -118,9 +142,10 @@ func TestHeadIsAskedUnlessTheFileProvesIt(t *testing.T) {
 	s.wantQuestion("Who,First,Second\nAnn,x,y\nCy,B,C", "Ann\nCy", "head=1", "columns.0.field=a")
 	s.wantQuestion("Shop,Rome\nA,B\nTea,1", "Tea,1", "head=2")
 	s.wantQuestion("Tea,12\nMilk,3", "Tea,12\nMilk,3", "head=none", "columns.0.field=a", "columns.1.field=b")
+	s.wantQuestion("Ann,B\nBo,x", "Ann\nBo", "head=none", "columns.0.field=a", "columns.1.field=")
 	s.wantSamples("A\nTea", "A\nTea", "head=none")
 	s.wantSamples("A;\nTea;1", `"Tea;1"`, "separator=none")
-	s.wantSamples("A,Town,Phone,Fax\nTea,Rome,1,2\nJam,Bern\nOil,Oslo,,", "Tea\nJam\nOil", "short=keep")
+	s.wantSamples("A,Town,Phone,Fax\nTea,Rome,1,2\nJam,Bern\nOil,Oslo,,", "Tea\nJam\nOil", "short=keep", "last?=4", "omit?=-")
 }
 
 func TestEachColumnIsAskedOnceWhatItsCellsDoNotProve(t *testing.T) {
@@ -131,6 +156,9 @@ func TestEachColumnIsAskedOnceWhatItsCellsDoNotProve(t *testing.T) {
 	s.wantQuestion("A,D (cents)\nTea,1250\nJam,-5", "Tea,,,12.50\nJam,,,-0.05", "columns.1.unit=2")
 	s.wantQuestion("A,D (EUR)\nTea,12", "Tea", "columns.1.unit=leave")
 	s.wantQuestion("A,D €\nTea,12", "Tea,,,12.00", "columns.1.unit=0")
+	s.wantQuestion("A,C\nTea,19%\nJam,\"7,5 %\"", "Tea,,0.19\nJam,,0.075", "columns.1.unit=2")
+	s.wantQuestion("A,B ('000)\nTea,1.5", "Tea,1500", "columns.1.unit=-3")
+	s.wantQuestion("A,E\nTea,yes\nJam,n/a", "Tea,,,,Yes\nJam", "columns.1.words=empty")
 	s.wantSamples("A,D ($)\nTea,12", "Tea,,,12.00")
 	s.wantQuestion("A,B\nTea,NULL\nJam,n/a\nOil,7", "Tea\nJam\nOil,7", "columns.1.words=empty")
 	s.wantQuestion("A,B\nNULL,-\nJam,7", ",0\nJam,7", "columns.0.words=empty", "columns.1.words=zero")

@@ -1,12 +1,15 @@
 package table_test
 
 import (
+	"context"
+	"database/sql"
 	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -20,17 +23,22 @@ func TestUndoDeletesTheAddedRowsAndListsThoseThatWereChangedOrUsed(t *testing.T)
 	withSite(t, func(t *testing.T, s site) {
 		s.addCategories()
 		page := confirmCSV(uploadCSV(s.ada, acme+"/categories", numberedCSV("Name", "Name NN", 600)+"Tea"))
-		second := s.ada.Load(page.URL())
 		s.exec(`UPDATE categories SET name = 'Renamed' WHERE name = 'Name 1'; DELETE FROM categories WHERE name = 'Name 2'`)
 		must(t, insertRow(s.database, s.items, item{CategoryID: s.text(`SELECT id FROM categories WHERE name = 'Name 400'`)}))
 		want(t, "another member's undo is refused", s.isRefused(s.ben, page.URL(), `{"choice": "undo"}`), true)
 
-		want(t, "status", undoCSV(page).Text("#import-status"), "Took back 598 rows")
-		second.Form("#import form").Press("#import-undo")
+		want(t, "status", undoCSV(page).Text("#import-status"), "Took back 597 rows")
 		want(t, "kept", cellsOf(page, "#import-kept + .card"), "3|Renamed|It was changed after the import.\n402|Name 400|It is used in Items.")
 		wantPart(t, "download", s.download(s.ada, page.URL()+"/kept.csv"), "402,Name 400,It is used in Items.")
 		want(t, "rows", titlesOf(s.database, s.categories, "sort=name"), "Jam|Name 400|Renamed|Tea")
-		s.waitForCount(`csv_import_parts WHERE kind <> 'kept'`, 0)
+
+		s.exec(`DELETE FROM items`)
+		page.Form("#import form").Press("#import-undo")
+		page.WaitText("#import-status", "Took back 598 rows")
+		want(t, "kept by a second undo", cellsOf(page, "#import-kept + .card"), "3|Renamed|It was changed after the import.")
+		s.exec(`UPDATE csv_imports SET expires = 1`)
+		s.sweep()
+		s.waitForCount("csv_import_parts", 0)
 	})
 }
 
@@ -57,9 +65,24 @@ func TestUndoRestoresUpdatedRowsUnlessTheyWereChangedAgain(t *testing.T) {
 
 func TestUndoLeavesAHistoryAndRowsThatCanBeRestored(t *testing.T) {
 	withWorkshop(t, func(t *testing.T, w *workshop) {
-		page := confirmCSV(uploadCSV(w.ben, acme+"/orders", "Subject,Assignee\nPump,Ben\nDoor,Dee"))
-		want(t, "kept", cellsOf(undoCSV(page), "#import-kept + .card"), "3||You cannot see it.")
+		page := confirmCSV(uploadCSV(w.ben, acme+"/orders", "Subject,Assignee\nPump,Ben\nDoor,Dee\nPipe,Ben"))
+		w.exec(`UPDATE orders SET is_urgent = TRUE WHERE subject = 'Pipe'`) // the struct lacks this column
+		want(t, "kept", cellsOf(undoCSV(page), "#import-kept + .card"), "3||You cannot see it.\n4|Pipe|It was changed after the import.")
 		want(t, "deleted rows", w.text(`SELECT string_agg(user_id, ' ') FROM deleted_rows WHERE title LIKE '%Pump%'`), "ben")
+	})
+}
+
+func TestUndoRestoresWhatTheFunctionForWritesHasChangedInTheRow(t *testing.T) {
+	withWorkshop(t, func(t *testing.T, w *workshop) {
+		w.exec(`CREATE UNIQUE INDEX orders_unique_subject ON orders (team_id, subject)`)
+		w.orders.OnWrite(func(_ context.Context, _ *sql.Tx, write table.Write[workOrder, teamID]) error {
+			if write.After.Status == "on_hold" {
+				write.After.AssigneeID = ""
+			}
+			return nil
+		})
+		undoCSV(confirmCSV(chooseStored(uploadCSV(w.ada, acme+"/orders", "Subject,Status\nBoiler,on_hold"), "update:subject")))
+		want(t, "row", w.text(`SELECT assignee_id || status FROM orders WHERE id = 'boiler'`), "ben")
 	})
 }
 

@@ -43,6 +43,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	b.useHistory()
 	b.export()
 	b.useList(s.sqliteAddress())
+	b.useImport()
 	b.useTeam()
 
 	s.run("bin/myapp admin grant ada@example.com")

@@ -51,10 +51,9 @@ var byteOrderMarks = []struct {
 	{"\x00\x00\xFE\xFF", namedEncoding{"UTF-32", utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)}},
 	{"\xFF\xFE", namedEncoding{"UTF-16", utf16Little}},
 	{"\xFE\xFF", namedEncoding{"UTF-16", utf16Big}},
-	{BOM, namedEncoding{UTF8, unicode.UTF8}},
 }
 
-// unmarkedEncodings are those in which a file without a mark can be. The user sees them in this order.
+// unmarkedEncodings are those in which a file without the mark of UTF-16 or UTF-32 can be. The user sees them in this order.
 var unmarkedEncodings = []namedEncoding{
 	{UTF8, unicode.UTF8},
 	{"Windows-1252", charmap.Windows1252},
@@ -74,6 +73,7 @@ var unmarkedEncodings = []namedEncoding{
 	{"ISO-8859-2", charmap.ISO8859_2},
 	{"ISO-8859-15", charmap.ISO8859_15},
 	{"DOS-850", charmap.CodePage850},
+	{"DOS-866", charmap.CodePage866},
 	{"KOI8-R", charmap.KOI8R},
 }
 
@@ -83,7 +83,7 @@ type Spelling struct {
 	Words    []string `json:"words"`
 }
 
-// findEncoding takes the chosen encoding, unless a mark or the zeros of UTF-16 leave no choice.
+// findEncoding takes the chosen encoding, unless the file is in UTF-16 or UTF-32.
 func (f *File) findEncoding(chosen string) error {
 	start, err := io.ReadAll(io.LimitReader(f.content(), 4096))
 	if err != nil {
@@ -109,11 +109,19 @@ func (f *File) findEncoding(chosen string) error {
 	if bytes.ContainsRune(start, 0) {
 		return Refuse(textNoText)
 	}
+	if f.HasBOM = begins(BOM); f.HasBOM { // some programs put it before another encoding
+		whole := f.content
+		f.content = func() io.Reader {
+			content := bufio.NewReader(whole())
+			_, _ = content.Discard(len(BOM)) // the next read repeats an error
+			return content
+		}
+	}
 	specimens, err := collectSpecimens(f.content())
 	if err != nil {
 		return err
 	}
-	f.Spellings, f.DoubtsEncoding = spellingsOf(specimens), slices.ContainsFunc(specimens, isNoUTF8)
+	f.Spellings, f.DoubtsEncoding = spellingsOf(specimens, f.HasBOM), slices.ContainsFunc(specimens, isNoUTF8)
 	if f.Encoding = f.Spellings[0].Encoding; slices.ContainsFunc(f.Spellings, func(s Spelling) bool { return s.Encoding == chosen }) {
 		f.Encoding = chosen
 	}
@@ -180,7 +188,7 @@ func splitWords(data []byte, atEnd bool) (advance int, word []byte, err error) {
 
 // spellingsOf returns the encodings that can read all specimens, and of those that read them alike the first. UTF-8 needs only one of them,
 // because files that were joined can have two encodings.
-func spellingsOf(specimens []string) []Spelling {
+func spellingsOf(specimens []string, hasBOM bool) []Spelling {
 	var spellings []Spelling
 	isLost := func(word string) bool {
 		return strings.ContainsFunc(word, func(r rune) bool { return r == utf8.RuneError || r >= 0x80 && stdunicode.IsControl(r) })
@@ -192,7 +200,7 @@ func spellingsOf(specimens []string) []Spelling {
 		}
 		fits := !slices.ContainsFunc(words, isLost)
 		if e.name == UTF8 {
-			fits = len(specimens) == 0 || slices.ContainsFunc(specimens, utf8.ValidString)
+			fits = len(specimens) == 0 || hasBOM || slices.ContainsFunc(specimens, utf8.ValidString)
 		}
 		if fits && !slices.ContainsFunc(spellings, func(s Spelling) bool { return slices.Equal(s.Words, words) }) {
 			spellings = append(spellings, Spelling{e.name, words})

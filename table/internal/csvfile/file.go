@@ -45,15 +45,15 @@ type Choice struct {
 
 // Survey is what a user needs to check the guesses about a file. It is the same whether they have chosen or not.
 type Survey struct {
-	Spellings      []Spelling `json:"spellings,omitempty"` // none if the file has a mark
+	Spellings      []Spelling `json:"spellings,omitempty"` // none for UTF-16 and UTF-32
 	DoubtsEncoding bool       `json:"doubts_encoding,omitempty"`
 
 	Start      []Line `json:"start"` // the rows that can be the head
 	DoubtsHead bool   `json:"doubts_head,omitempty"`
 
-	End       []Line `json:"end"`                   // the last rows below the head
+	End       []Line `json:"end"`                   // the last rows below the head, and those around a gap that may end the table
 	FooterRow int    `json:"footer_line,omitempty"` // the first of them that may be no record, or 0
-	Totals    []int  `json:"totals,omitempty"`      // the numbers of the rows above it that may be sums
+	OddRows   []int  `json:"odd_lines,omitempty"`   // the other rows that may be no records, such as subtotals
 	HasSums   bool   `json:"has_sums,omitempty"`    // some row is a sum that is hardly a coincidence
 
 	UsualCells int `json:"usual_cells"` // the number that most rows have
@@ -65,7 +65,8 @@ type Line struct {
 	Text   string `json:"text"`
 }
 
-func lineOf(row Row) Line {
+// LineOf returns the beginning of a row.
+func LineOf(row Row) Line {
 	const maxBytes = 80
 	text := strings.Join(slices.DeleteFunc(slices.Clone(row.Cells), IsBlank), " · ")
 	return Line{row.Number, shorten(strings.Join(strings.FieldsFunc(shorten(text, 10*maxBytes), isInvisible), " "), maxBytes)}
@@ -116,9 +117,9 @@ func (f *File) Rows() iter.Seq2[Row, error] {
 	}
 }
 
-// survey counts the rows and their cells, and looks for totals.
+// survey counts the rows and their cells, and looks for those that may be no records.
 func (f *File) survey() error {
-	var totals totalFinder
+	var odd oddFinder
 	rowsByWidth := map[int]int{}
 	for row, err := range f.Rows() {
 		if err != nil {
@@ -126,7 +127,7 @@ func (f *File) survey() error {
 		}
 		f.Count++
 		rowsByWidth[len(row.Cells)]++
-		totals.add(row)
+		odd.add(row)
 	}
 	for width, rows := range rowsByWidth {
 		if most := rowsByWidth[f.UsualCells]; rows > most || rows == most && width > f.UsualCells {
@@ -139,11 +140,7 @@ func (f *File) survey() error {
 	if f.HeadRow == NoHead {
 		f.Head = make([]string, min(f.UsualCells, MaxColumns))
 	}
-	for _, row := range totals.last {
-		f.End = append(f.End, lineOf(row))
-	}
-	f.FooterRow, f.Totals = totals.finish()
-	f.HasSums = totals.areSure
+	odd.finish(&f.Survey)
 	return nil
 }
 

@@ -72,7 +72,7 @@ func (f *File) findHead(expected Heads, chosen Choice) error {
 
 func (f *File) useReading(r reading, expected Heads, chosen Choice) error {
 	for _, row := range r.rows {
-		f.Start = append(f.Start, lineOf(row))
+		f.Start = append(f.Start, LineOf(row))
 	}
 	head := r.named
 	if f.DoubtsHead = !r.provesHead(expected); f.DoubtsHead {
@@ -130,10 +130,17 @@ func (r reading) provesHead(expected Heads) bool {
 	if r.named < r.full { // a title such as "Notes" can be a name too
 		return r.known > 1
 	}
+	if r.known == 1 && !hasOnlyNames && !expected.Has(head.Cells[0]) && !r.hasValuesBelow() { // a record can be "Ann,Paid"
+		return false
+	}
 	return hasOnlyNames || !slices.ContainsFunc(r.rows[r.named+1:], func(row Row) bool {
 		return !slices.Equal(row.Cells, head.Cells) &&
 			slices.ContainsFunc(knownIn(head, expected), func(i int) bool { return i < len(row.Cells) && row.Cells[i] == head.Cells[i] })
 	})
+}
+
+func (r reading) hasValuesBelow() bool {
+	return r.named+1 < len(r.rows) && slices.ContainsFunc(r.rows[r.named+1].Cells, isValue)
 }
 
 // first returns the row with which the table probably begins.

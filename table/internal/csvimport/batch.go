@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -28,7 +27,6 @@ type batch struct {
 
 // skip lists a row with its problems.
 func (r run) skip(b *batch, e entry, problems []actors.Problem) {
-	problems = slices.DeleteFunc(slices.Clone(problems), func(p actors.Problem) bool { return slices.Contains(e.shared, p.Field) })
 	b.problems, b.skipped = append(b.problems, r.problemsOf(e.Row, problems)...), append(b.skipped, e.Row)
 }
 

@@ -55,6 +55,7 @@ type style struct {
 	notation    Notation
 	firstYear   int // that two digits can mean
 	zone        string
+	hasUnit     bool     // the user has said how numbers with a percent sign are stored
 	shift       int      // the number of places by which the decimal mark moves to the left
 	placeholder string   // is entered for each of the words
 	words       []string // that stand for no value

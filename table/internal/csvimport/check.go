@@ -2,9 +2,10 @@ package csvimport
 
 import (
 	"context"
-	"database/sql"
 	"slices"
 	"strconv"
+
+	"github.com/lockstep-go/lockstep/actors"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
@@ -29,6 +30,9 @@ type verdict struct {
 	Action  Action `json:"action"`
 	ID      string `json:"id,omitempty"`      // of the row that is updated
 	Version string `json:"version,omitempty"` // that the check has seen of it
+
+	Untouched []string          `json:"untouched,omitempty"` // references whose cell has the stored label, which may name several rows
+	Linked    map[string]string `json:"linked,omitempty"`    // the stored content of each reference that Linking sets
 }
 
 func readPlan(ctx context.Context, db statement.Querier, imp Import, p piece) (plan, error) {
@@ -43,7 +47,9 @@ func readPlan(ctx context.Context, db statement.Querier, imp Import, p piece) (p
 type finding struct {
 	entry
 	verdict
+	key     rowKey
 	isEqual bool
+	listed  []actors.Problem // its problems, without those that an earlier row lists
 	changes []csvfile.Row
 }
 
@@ -66,14 +72,21 @@ func (r run) checkPiece(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := r.listLabelsOnce(ctx, findings, claimed); err != nil {
+		return err
+	}
 	return r.inBatches(ctx, p.end(), Checked, func(ctx context.Context, b *batch) error {
-		verdicts := plan{}
-		for _, f := range findings {
+		verdicts, keys := plan{}, make([]rowKey, len(findings))
+		for i, f := range findings {
+			keys[i] = f.key
 			if v := r.count(b, f); v.Action != Add {
 				verdicts[f.Number] = v
 			}
 		}
 		b.targets, b.next.Position = claimed, p.end()
+		if err := saveJSON(ctx, b.tx, r.imp.ID, rowKeys, p.first, keys, len(keys)); err != nil {
+			return err
+		}
 		return saveJSON(ctx, b.tx, r.imp.ID, plans, p.first, verdicts, len(verdicts))
 	})
 }
@@ -86,11 +99,36 @@ func (r run) findingsOf(ctx context.Context, p piece) ([]finding, error) {
 	entries, err := r.decodeRows(ctx, p.rows)
 	findings := make([]finding, len(entries))
 	for i, e := range entries {
-		if findings[i].entry, findings[i].isEqual = e, slices.Contains(equal, e.Number); findings[i].isEqual && !r.imp.AddsEqual() {
+		_, isEqual := slices.BinarySearch(equal, p.first+i)
+		if findings[i] = (finding{entry: e, key: r.keyOf(e), isEqual: isEqual}); isEqual && !r.imp.AddsEqual() {
 			findings[i].Action = Pass
 		}
 	}
 	return findings, err
+}
+
+// listLabelsOnce leaves the problem of a label to the first row that has it. It adds those that it lists to some targets.
+func (r run) listLabelsOnce(ctx context.Context, findings []finding, unsaved targets) error {
+	listedAs := func(use digest) digest { return digestOf("listed", string(use)) }
+	var digests []digest
+	for _, f := range findings {
+		for _, use := range f.shared {
+			digests = append(digests, listedAs(use))
+		}
+	}
+	listed, err := r.readTargets(ctx, digests)
+	for i, f := range findings {
+		for _, p := range f.Problems {
+			use, isShared := f.shared[p.Field]
+			if isShared && (listed[listedAs(use)] != nil || unsaved[listedAs(use)] != nil) {
+				continue
+			}
+			if findings[i].listed = append(findings[i].listed, p); isShared {
+				unsaved.add(listedAs(use), strconv.Itoa(f.Number))
+			}
+		}
+	}
+	return err
 }
 
 // count adds a finding to the counts and the lists, and returns its verdict.
@@ -100,7 +138,7 @@ func (r run) count(b *batch, f finding) verdict {
 	}
 	switch {
 	case len(f.Problems) > 0:
-		r.skip(b, f.entry, f.Problems)
+		r.skip(b, f.entry, f.listed)
 		return verdict{Action: Skip}
 	case f.Action == Pass:
 		return verdict{Action: Pass}
@@ -119,57 +157,6 @@ func (r run) uniqueValues(ctx context.Context, findings []finding) ([]rows.Uniqu
 		decoded[i] = f.ImportedRow
 	}
 	return r.into.UniqueValues(ctx, r.db, r.isPostgres, decoded)
-}
-
-// matchStoredRows turns each entry whose key a visible row has into an update of that row.
-func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
-	values, err := r.uniqueValues(ctx, findings)
-	if err != nil {
-		return err
-	}
-	holders := make([]string, len(findings))
-	for _, v := range values {
-		if v.IsTaken && v.IsKey && v.Field == r.keyField && r.refusalOfRow(findings[v.Row].Row) == "" {
-			holders[v.Row] = v.Holder
-		}
-	}
-	tx, err := r.db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
-	if err != nil {
-		return err
-	}
-	defer func() { _ = tx.Rollback() }() // it has written nothing
-	stored, err := r.into.ReadStored(ctx, tx, slices.DeleteFunc(slices.Clone(holders), func(id string) bool { return id == "" }))
-	for i, id := range holders {
-		if row, isVisible := stored[id]; isVisible && id != "" && err == nil {
-			err = r.planUpdate(ctx, tx, &findings[i], id, row)
-		}
-	}
-	return err
-}
-
-// planUpdate replaces the entry's row by the stored one with the file's columns, and lists the values that differ.
-func (r run) planUpdate(ctx context.Context, tx *sql.Tx, f *finding, id string, stored rows.ImportedRow) error {
-	merged, changed := r.into.Merge(stored, f.ImportedRow, r.updated(f.entry))
-	changed = append(changed, f.linked()...)
-	f.ImportedRow, f.isEqual, f.verdict = merged, len(changed) == 0, verdict{Update, id, r.into.VersionOf(stored)}
-	if f.isEqual {
-		f.Action = Pass
-	}
-	for _, name := range r.mapped() {
-		if field, _ := findField(r.fields, name); slices.Contains(changed, name) {
-			before, err := r.into.DisplayStored(ctx, tx, stored, name)
-			if err != nil {
-				return err
-			}
-			f.changes = append(f.changes, csvfile.Row{Number: f.Number, Cells: []string{r.into.TitleOf(stored), field.Label, before, r.display(f.entry, field)}})
-		}
-	}
-	return nil
-}
-
-// updated returns the fields that an entry gives to a stored row in the state Storing.
-func (r reader) updated(e entry) []string {
-	return slices.DeleteFunc(r.mapped(), func(field string) bool { return slices.Contains(e.linked(), field) })
 }
 
 // checkUniqueValues refuses the values that another stored row or an earlier row has. It returns the values of the findings that stay without

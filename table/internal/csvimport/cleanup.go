@@ -36,14 +36,12 @@ func (k kind) content() content {
 
 // discard deletes the file of an import that has ended. What the user can download or take back stays until the import expires.
 func (e *Engine) discard(ctx context.Context, imp Import) error {
-	unneeded := []content{fileBytes.content(), equalRows.content(), plans.content(), changeList.content(), allPieces, allTargets}
-	if !imp.CanUndo() {
-		unneeded = append(unneeded, writtenList.content(), orderedList.content())
-	}
+	unneeded := []content{fileBytes.content(), equalRows.content(), rowKeys.content(), plans.content(), allPieces, allTargets}
 	if err := e.deleteAll(ctx, imp, unneeded...); err != nil || imp.State != Expired {
 		return err
 	}
-	if err := e.deleteAll(ctx, imp, allProblems, skippedList.content(), keptList.content()); err != nil {
+	lists := []content{allProblems, skippedList.content(), changeList.content(), keptList.content(), writtenList.content(), orderedList.content()}
+	if err := e.deleteAll(ctx, imp, lists...); err != nil {
 		return err
 	}
 	return e.writeAtStep(ctx, imp, func(ctx context.Context, tx *sql.Tx) error {

@@ -1,7 +1,9 @@
 package csvimport
 
 import (
+	"cmp"
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,8 +51,10 @@ func (r reader) columnControls(index int, f rows.ImportField) (c columnControls)
 		c.years, c.zone = r.yearsControl(index), r.zoneControl(index, f)
 		c.dates = r.datesControl(index, firstYearOf(c.years))
 	}
-	if (f.Kind == locale.Number || f.Kind == locale.Date) && len(column.Words) <= maxWords {
-		c.placeholders = column.Words
+	if f.Kind != locale.Text && len(column.Words) <= maxWords {
+		c.placeholders = slices.DeleteFunc(slices.Clone(column.Words), func(word string) bool {
+			return f.Kind == locale.YesNo && slices.Contains([]string{"true", "false"}, yesNoForForm(r.into.Locale, word))
+		})
 	}
 	c.words = r.wordsControl(index, f, c.placeholders)
 	return c
@@ -66,6 +70,7 @@ func firstYearOf(years Control) int {
 func (r reader) styleOf(index int, f rows.ImportField) style {
 	c := r.columnControls(index, f)
 	s := style{notation: Notation(c.numbers.Value + c.dates.Value), firstYear: firstYearOf(c.years), zone: c.zone.Value, shift: whole(c.unit.Value)}
+	s.hasUnit = c.unit.Name != ""
 	if c.zone.Name == "" {
 		s.zone = asWritten
 	}
@@ -92,9 +97,8 @@ func (r reader) numbersControl(index int) Control {
 		return Control{}
 	}
 	notation, isProven := clues.ofNumbers()
-	own := r.into.Locale.DecimalMark
-	if r.imp.IsExport && !slices.ContainsFunc(clues.Unclear, func(cell string) bool { return !strings.Contains(cell, own) }) { // an export has no groups
-		notation, isProven = Notation(own), true
+	if r.hasNumbersOfExport() {
+		notation, isProven = Notation(r.into.Locale.DecimalMark), true
 	}
 	c := r.about(index, "numbers", textMeaning, textAskMeaning, clues.Unclear[0])
 	for _, n := range []Notation{DecimalPoint, DecimalComma} {
@@ -104,28 +108,59 @@ func (r reader) numbersControl(index int) Control {
 	return r.answered(c, !isProven)
 }
 
-// unitControl is for a head that is not the name of its field. It asks if that head has a unit, unless that is the field's own currency.
-func (r reader) unitControl(index int, f rows.ImportField) Control {
-	head := r.imp.Columns[index].Head
-	unit := strings.Trim(remark.FindString(head), " ()[]*:")
-	if unit == "" {
-		unit = strings.TrimFunc(head, func(r rune) bool { return r != '%' && !unicode.Is(unicode.Sc, r) })
-	}
-	if f.IsReference || isNamed(f, head, caseless) || unit == "" && isNamed(f, head, bare) {
-		return Control{}
-	}
-	c := r.about(index, "unit", textUnit, textAskUnit, unit)
-	c.Question = r.say(textAskUnit, "{column}", head, "{label}", f.Label)
-	const example = "12000"
-	for places, text := range textUnits {
-		digits, _ := shifted(example, places)
-		if row, err := r.into.Decode(map[string][]string{f.Name: {digits}}); text != "" && err == nil {
-			detail := r.say(textStoredAs, "{example}", example, "{value}", r.into.Display(row, f.Name))
-			c.Options = append(c.Options, Option{strconv.Itoa(places), r.say(text), detail})
+// hasNumbersOfExport reports whether the file begins as an export does, and has no number that an export cannot have, such as 1,200 in English.
+func (r reader) hasNumbersOfExport() bool {
+	own := r.into.Locale.DecimalMark
+	for i, name := range r.imp.Fields {
+		clues := r.imp.Columns[i].Numbers
+		isForeign := slices.ContainsFunc(clues.Seen, func(n Notation) bool { return string(n) != own }) ||
+			slices.ContainsFunc(clues.Unclear, func(cell string) bool { return !strings.Contains(cell, own) })
+		if f, _ := findField(r.fields, name); !r.imp.IsExport || isForeign && f.Kind == locale.Number {
+			return false
 		}
 	}
+	return true
+}
+
+// unitControl is for a head that is not the name of its field, and for percentages. It asks if the column may have another unit than the field.
+func (r reader) unitControl(index int, f rows.ImportField) Control {
+	column := r.imp.Columns[index]
+	unit, c := unitIn(column.Head, f), r.about(index, "unit", textUnit, textAskPercent, column.Numbers.Percent)
+	hasPercent := column.Numbers.Percent != "" && !r.into.CanRead(f.Name, column.Numbers.Percent)
+	if f.IsReference || !hasPercent && unit == "" && isNamed(f, column.Head, bare) {
+		return Control{}
+	}
+	example := "12000"
+	if hasPercent {
+		example = "50"
+	} else {
+		c.Question = r.say(textAskUnit, "{column}", column.Head, "{label}", f.Label)
+	}
+	for _, conversion := range conversions {
+		number := r.numberForForm(example, f, style{shift: conversion.places})
+		if row, err := r.into.Decode(url.Values{f.Name: {number}}); err == nil && !row.IsUnreadable(f.Name) {
+			detail := r.say(textStoredAs, "{example}", example, "{value}", r.into.Display(row, f.Name))
+			c.Options = append(c.Options, Option{strconv.Itoa(conversion.places), r.say(conversion.text), detail})
+		}
+	}
+	isOwnCurrency := !strings.ContainsFunc(unit, unicode.IsDigit) && r.into.CanRead(f.Name, "1 "+unit)
 	c.Value, c.Options = "0", append(c.Options, Option{Value: answerLeave, Label: r.say(textLeaveColumn)})
-	return r.answered(c, unit != "" && !r.into.CanRead(f.Name, "1 "+unit))
+	return r.answered(c, hasPercent || unit != "" && !isOwnCurrency)
+}
+
+// unitIn returns what a head has besides the name of a field: a remark in brackets, a sign, or further words.
+func unitIn(head string, f rows.ImportField) string {
+	if isNamed(f, head, caseless) {
+		return ""
+	}
+	sign := strings.TrimFunc(head, func(r rune) bool { return r != '%' && !unicode.Is(unicode.Sc, r) })
+	unit := cmp.Or(strings.Trim(remark.FindString(head), " ()[]*:"), sign)
+	for _, name := range []string{f.Label, f.Name} {
+		if before, after, hasName := strings.Cut(bare(head), bare(name)); hasName && len(bare(name)) > 1 {
+			unit = cmp.Or(unit, strings.ToUpper(before+after))
+		}
+	}
+	return unit
 }
 
 func (r reader) datesControl(index, firstYear int) Control {

@@ -56,9 +56,9 @@ func (c *Column) observe(d *csvfile.Dialect, cell string) {
 	if word := strings.TrimSpace(cell); (word == "NULL" || word == `\N`) && !slices.Contains(c.Nulls, word) {
 		c.Nulls = append(c.Nulls, word)
 	}
-	switch hasDigit := strings.ContainsFunc(cell, unicode.IsDigit); {
+	switch hasDigit := strings.ContainsFunc(cell, unicode.IsDigit) && cell != "#DIV/0!"; {
 	case len(cell) > maxShown:
-	case hasDigit && strings.ContainsAny(cell, ".,/-．，／ "):
+	case hasDigit && strings.ContainsAny(cell, ".,/-．，／ %"):
 		cell = narrow(cell)
 		c.Dates.observeDate(cell)
 		c.Numbers.observeNumber(cell)

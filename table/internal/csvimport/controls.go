@@ -15,7 +15,7 @@ const (
 	controlSeparator = "separator"
 	controlHead      = "head"
 	controlLast      = "last"
-	controlTotals    = "totals"
+	controlOmit      = "omit"
 	controlShort     = "short"
 	controlStored    = "stored"
 )
@@ -41,8 +41,19 @@ type Control struct {
 
 	// Question is "" unless the file does not prove the guess and the user has not answered yet. The check waits for that answer.
 	Question string
-	IsNumber bool // any line can be entered, and the options are only for the question
+	Lines    []csvfile.Line // about which it asks
+
+	Input Input // with one, the options are only for the question
 }
+
+// Input is a field into which the user types the value of a Control.
+type Input int
+
+// The inputs.
+const (
+	LineInput  Input = iota + 1 // the number of a line
+	LinesInput                  // a list like 5, 9, 14-16
+)
 
 // Option is a value of a Control.
 type Option struct {
@@ -50,9 +61,13 @@ type Option struct {
 }
 
 func (c Control) has(value string) bool {
-	if c.IsNumber {
+	switch c.Input {
+	case LineInput:
 		number, err := strconv.ParseInt(value, 10, 32)
 		return err == nil && number > 0
+	case LinesInput:
+		_, isList := parseLines(value)
+		return isList && value != ""
 	}
 	return slices.ContainsFunc(c.Options, func(o Option) bool { return o.Value == value })
 }
@@ -95,7 +110,7 @@ func (imp Import) Controls(into *rows.Importer) (c Controls) {
 		if c.File = withoutUnneeded(encoding, r.separatorControl(), head); head.Question != "" {
 			return c
 		}
-		c.File = append(c.File, withoutUnneeded(r.lastControl(), r.totalsControl(), r.shortControl())...)
+		c.File = append(c.File, withoutUnneeded(r.lastControl(), r.omitControl(), r.shortControl())...)
 	}
 	if imp.Refusal != "" {
 		return c
@@ -165,7 +180,7 @@ func (r reader) lastControl() Control {
 	if len(end) == 0 {
 		return Control{}
 	}
-	c := Control{Name: controlLast, Label: r.say(textLast), Value: strconv.Itoa(r.imp.lastRow()), Question: r.say(textAskLast), IsNumber: true}
+	c := Control{Name: controlLast, Label: r.say(textLast), Value: strconv.Itoa(r.imp.lastRow()), Question: r.say(textAskLast), Input: LineInput}
 	for _, line := range end {
 		if footer > 0 && line.Number >= footer {
 			c.Options = append(c.Options, Option{strconv.Itoa(r.imp.rowAbove(line.Number)), r.say(textLeaveFrom, "{line}", strconv.Itoa(line.Number)), line.Text})
@@ -175,22 +190,16 @@ func (r reader) lastControl() Control {
 	return r.answered(c, footer > 0)
 }
 
-func (r reader) totalsControl() Control {
-	if r.imp.Totals == 0 {
-		return Control{}
+func (r reader) omitControl() Control {
+	c := Control{Name: controlOmit, Label: r.say(textOmit), Value: r.imp.omittedLines(), Input: LinesInput}
+	if count := len(r.imp.Survey.OddRows); count > 0 {
+		c.Question, c.Lines = r.into.Locale.SayCount(textAskOmit, count), r.imp.OddLines
+		c.Options = []Option{{Value: c.Value, Label: r.say(textLeaveOdd)}, {Value: noLines, Label: r.say(textKeepOdd)}}
 	}
-	var numbers []string
-	for _, number := range r.imp.Survey.Totals {
-		numbers = append(numbers, strconv.Itoa(number))
+	if c = r.answered(c, true); c.Value == noLines {
+		c.Value = ""
 	}
-	lines := strings.Join(numbers, ", ")
-	if r.imp.Totals > len(numbers) {
-		lines += ", …"
-	}
-	return r.answered(Control{
-		Name: controlTotals, Label: r.say(textTotals, "{lines}", lines), Value: answerLeave, Question: r.say(textAskTotals, "{lines}", lines),
-		Options: []Option{{Value: answerLeave, Label: r.say(textLeaveTotals)}, {Value: answerKeep, Label: r.say(textKeepTotals)}},
-	}, true)
+	return c
 }
 
 func (r reader) shortControl() Control {

@@ -27,7 +27,7 @@ var (
 	withoutDashes = regexp.MustCompile(`^((?:19|20)\d\d)(\d\d)(\d\d)$`)
 
 	// dayAndTime has a day that begins with its year, and a time.
-	dayAndTime = regexp.MustCompile(`^(\d{4}[-/.]\d\d?[-/.]\d\d?)[T ,]+(\d\d?:\d\d.*)$`)
+	dayAndTime = regexp.MustCompile(`^(\d{4}[-/.]\d\d?[-/.]\d\d?)[T ,]+\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?(?: ?[\pL.]{1,4})?$`)
 	// zoned has a time with all before it, and then the sign, the hours and the minutes of its offset.
 	zoned    = regexp.MustCompile(`^(.*\d:\d\d(?:[.,]\d+)?(?: ?[AaPp][Mm])?) ?(?:Z|UTC|GMT|(?:UTC|GMT)?([-+])(\d\d):?(\d\d)?)$`)
 	midnight = regexp.MustCompile(`^[^:]*[T ]00?:00(?::00(?:\.0+)?)?(?:[^\d:.].*)?$`)
@@ -49,7 +49,7 @@ func (c *Clues) observeDate(cell string) {
 			continue
 		}
 		year, day := parts[len(parts)-2], strings.TrimSuffix(cell, parts[len(parts)-1])
-		if isOpen := len(year) == 2 && whole(year) >= 30 && whole(year) < 50; len(year) == 2 && (c.ShortYear == "" || isOpen && !c.HasOpenYears) {
+		if isOpen := len(year) == 2 && whole(year) >= 30; len(year) == 2 && (c.ShortYear == "" || isOpen && !c.HasOpenYears) {
 			c.ShortYear, c.HasOpenYears = day, isOpen
 		}
 		if pattern == yearLast {
@@ -63,7 +63,7 @@ func (c *Clues) observeOrder(example string, first int, mark string, second int,
 	if !strings.Contains(c.Marks, mark) {
 		c.Marks += mark
 	}
-	switch mayBeginWithYear := len(year) == 2 && (mark == "-" || first > 31); {
+	switch mayBeginWithYear := len(year) == 2 && (mark == "-" || first > 31) && second <= 12 && whole(year) <= 31; {
 	case mayBeginWithYear, first <= 12 && second <= 12 && first != second:
 		if c.Doubtful++; c.Unclear == nil {
 			c.Unclear = []string{example}

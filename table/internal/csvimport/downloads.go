@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
@@ -31,7 +32,7 @@ func (e *Engine) WriteProblems(ctx context.Context, w io.Writer, into *rows.Impo
 	}
 }
 
-// WriteChanges writes the stored values that an import will replace.
+// WriteChanges writes the stored values that an import replaces.
 func (e *Engine) WriteChanges(ctx context.Context, w io.Writer, into *rows.Importer, imp Import) error {
 	return e.writeList(ctx, w, imp, changeList, headOfDownload(into, ChangeHeads), appendNumbered(into))
 }
@@ -47,6 +48,9 @@ func (e *Engine) WriteSkipped(ctx context.Context, w io.Writer, into *rows.Impor
 	for i, column := range imp.Columns {
 		f, _ := findField(fields, imp.Fields[i])
 		heads[i] = cmp.Or(column.Head, f.Label)
+	}
+	if !imp.IsExport && slices.Equal(heads, into.Exported()) { // an import would read its numbers as those of an export
+		heads = append(heads, "")
 	}
 	separator := imp.Format.Separator
 	return e.writeList(ctx, w, imp, skippedList, csvfile.AppendCells([]byte(csvfile.BOM), separator, heads),

@@ -146,7 +146,8 @@ func (e *Engine) begin(ctx context.Context, imp Import) (context.Context, run, e
 	r, isAllowed := run{e, newReader(imp, into)}, true
 	if imp.State == Undoing {
 		isAllowed, err = e.host.Allows(asUser, imp.Ref, MayUndo)
-	} else if imp.Changed > 0 && imp.State != Checking {
+	}
+	if isAllowed && (imp.Changed > 0 && imp.State != Checking && imp.State != Undoing || imp.Updated > 0 && into.CanRevert()) {
 		isAllowed, err = e.host.Allows(asUser, imp.Ref, MayUpdate)
 	}
 	if err == nil && !isAllowed {

@@ -23,7 +23,7 @@ type entry struct {
 	csvfile.Row
 	rows.ImportedRow
 	links  []link
-	shared []string // the fields whose problem is listed for an earlier row
+	shared map[string]digest // the useOf each field with a wrong label that other rows have too
 }
 
 // link is a reference to another row of the file, which has no id before it is stored.
@@ -64,7 +64,7 @@ func (r run) decodeRows(ctx context.Context, some []csvfile.Row) ([]entry, error
 }
 
 func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
-	e.Row = row
+	e.Row, e.shared = row, map[string]digest{}
 	entered, refusals := url.Values{}, map[string]string{}
 	for _, f := range r.fields {
 		switch {
@@ -115,7 +115,8 @@ func (r reader) refusalOfRow(row csvfile.Row) string {
 
 // isShort reports whether a row has far fewer cells than most, or is a whole row in quotation marks.
 func (l Layout) isShort(row csvfile.Row) bool {
-	isQuotedRow := len(row.Cells) == 1 && len(l.Columns) > 1 && strings.ContainsRune(row.Cells[0], l.Format.Separator)
+	isQuotedRow := len(l.Columns) > 1 && len(csvfile.WithoutBlankEnd(row.Cells, 1)) == 1 && !l.IsExport &&
+		strings.Count(row.Cells[0], string(l.Format.Separator)) >= len(l.Columns)-1 && (len(row.Cells) == 1 || len(l.Columns) > 2)
 	return 2*len(row.Cells) <= min(l.Survey.UsualCells, len(l.Columns)) || isQuotedRow
 }
 
@@ -142,10 +143,9 @@ func (e *entry) resolve(l *locale.Locale, f rows.ImportField, title, preset stri
 	default:
 		refusal = l.Say(textUnknownName)
 	}
-	if use := labels.findUse(f.Name, title); use.count > 1 {
-		if refusal += " " + l.Say(textRowsHaveIt, "{count}", l.Count(use.count)); use.firstRow != e.Number {
-			e.shared = append(e.shared, f.Name)
-		}
+	if count := labels[useOf(f.Name, title)]; count != nil {
+		refusal += " " + l.Say(textRowsHaveIt, "{count}", l.Count(whole(count[0])))
+		e.shared[f.Name] = useOf(f.Name, title)
 	}
 	return "", refusal
 }

@@ -92,11 +92,12 @@ type Import struct {
 	Earlier *earlierFile `json:"earlier,omitempty"` // is nil unless 0.6 has begun the import
 }
 
-// Layout is what reading the file has found. Its rows and columns lack the totals that are left out.
+// Layout is what reading the file has found. Its rows and columns lack the lines that are left out.
 type Layout struct {
 	Format    csvfile.Format `json:"format"`
-	Survey    csvfile.Survey `json:"survey"` // has only the first Totals
-	Totals    int            `json:"totals"`
+	Survey    csvfile.Survey `json:"survey"`
+	OddLines  []csvfile.Line `json:"odd_lines"` // the first of Survey.OddRows
+	Omitted   int            `json:"omitted"`   // the number of rows between the records that are left out
 	Columns   []Column       `json:"columns"`
 	Rows      int            `json:"rows"`
 	ShortRows int            `json:"short_rows"`
@@ -106,7 +107,7 @@ type Layout struct {
 
 // Target is what the table and the user's rights allowed at the last check.
 type Target struct {
-	HasStored bool     `json:"has_stored"` // the user sees rows
+	HasStored bool     `json:"has_stored"` // there are rows that those of the file can equal
 	KeyFields []string `json:"key_fields"` // by which the user may update rows
 	MayUndo   bool     `json:"may_undo"`
 }
@@ -123,6 +124,8 @@ type Counts struct {
 	Skipped  int  `json:"skipped"`   // rows with a problem
 	Problems int  `json:"problems"`  // a row can have several, and several rows can share one
 	HasLinks bool `json:"has_links"` // rows refer to other rows of the file
+
+	IsRepeated bool `json:"is_repeated"` // the check runs again, because the list had changed at the confirmation
 
 	Stored  int `json:"stored"` // rows that were added
 	Updated int `json:"updated"`
@@ -150,7 +153,8 @@ func (imp Import) AddsEqual() bool {
 
 // CanUndo reports whether an import has ended with rows that its user can take back.
 func (imp Import) CanUndo() bool {
-	return imp.Written > 0 && (imp.State == Done || imp.State == Cancelled || imp.State == Stopped || imp.State == Undone && imp.Cause != "")
+	hasRest := imp.State == Undone && (imp.Cause != "" || imp.Kept > 0)
+	return imp.MayUndo && imp.Written > 0 && (imp.State == Done || imp.State == Cancelled || imp.State == Stopped || hasRest)
 }
 
 // Preset is the row to which a reference leads if the file has no cell for it, or an empty one.
@@ -244,9 +248,6 @@ func update(ctx context.Context, tx *sql.Tx, imp Import) error {
 	document, err := json.Marshal(imp)
 	if err != nil {
 		return err
-	}
-	if imp.State == Undone { // the column is for the warning about a second import
-		imp.Stored = 0
 	}
 	const write = `UPDATE csv_imports SET expires = $2, step = $3, state = $4, stored = $5, document = $6 WHERE id = $1`
 	_, err = tx.ExecContext(ctx, write, imp.ID, imp.expires(), imp.Step, string(imp.State), imp.Stored, string(document))

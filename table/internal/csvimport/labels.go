@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -87,27 +86,15 @@ func (r run) readChoices(ctx context.Context, references []rows.ImportField) (ta
 	return offered, nil
 }
 
-// labelUse is where the file has a label that no single stored row has.
-type labelUse struct {
-	firstRow, count int
-}
-
-// useOf returns the digest under which a labelUse is kept, if several rows have the label.
+// useOf returns the digest for a label that no single stored row has. If several rows of the file have it, their number is kept there.
 func useOf(field, title string) digest {
 	return digestOf("use", field, tidy.Words(title))
-}
-
-func (k targets) findUse(field, title string) (use labelUse) {
-	if stored := k[useOf(field, title)]; stored != nil {
-		_, _ = fmt.Sscan(stored[0], &use.firstRow, &use.count) // saveUsedLabels has written both
-	}
-	return use
 }
 
 // saveUsedLabels stores those of the offered labels that the file has. If rows can refer to rows of the file, it also stores their titles.
 func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, offered targets) error {
 	refersToFile := slices.ContainsFunc(references, func(f rows.ImportField) bool { return f.RefersToOwnTable })
-	unsaved, isSaved, unknown := targets{}, map[digest]bool{}, map[digest]labelUse{}
+	unsaved, isSaved, unknown := targets{}, map[digest]bool{}, map[digest]int{}
 	save := func(least int) error {
 		if len(unsaved) < least {
 			return nil
@@ -123,8 +110,7 @@ func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, 
 			}
 		}
 		if len(offered.find(l)) != 1 && r.refusalOfRow(row) == "" {
-			use := unknown[useOf(field, title)]
-			unknown[useOf(field, title)] = labelUse{cmp.Or(use.firstRow, row.Number), use.count + 1}
+			unknown[useOf(field, title)]++
 		}
 	}
 	err := r.eachPiece(ctx, func(p piece) error {
@@ -140,9 +126,9 @@ func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, 
 		}
 		return save(labelsPerCommit)
 	})
-	for d, use := range unknown {
-		if err == nil && use.count > 1 {
-			unsaved.add(d, fmt.Sprint(use.firstRow, use.count))
+	for d, count := range unknown {
+		if err == nil && count > 1 {
+			unsaved.add(d, strconv.Itoa(count))
 			err = save(labelsPerCommit)
 		}
 	}

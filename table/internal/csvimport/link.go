@@ -19,6 +19,10 @@ func (r run) linkPiece(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	verdicts, err := readPlan(ctx, r.db, r.imp, p)
+	if err != nil {
+		return err
+	}
 	var digests []digest
 	for _, e := range entries {
 		for _, l := range e.links {
@@ -33,13 +37,13 @@ func (r run) linkPiece(ctx context.Context) error {
 		e := entries[b.next.Position-r.imp.Position]
 		b.next.Position++
 		if own := ids[storedRow(strconv.Itoa(e.Number))]; own != nil && len(e.links) > 0 {
-			return r.linkEntry(ctx, b, e, own[0], ids)
+			return r.linkEntry(ctx, b, e, verdicts[e.Number], own[0], ids)
 		}
 		return nil
 	})
 }
 
-func (r run) linkEntry(ctx context.Context, b *batch, e entry, id string, ids targets) error {
+func (r run) linkEntry(ctx context.Context, b *batch, e entry, v verdict, id string, ids targets) error {
 	versions, err := r.into.ReadVersions(ctx, b.tx, []string{id})
 	if err != nil {
 		return err
@@ -49,7 +53,7 @@ func (r run) linkEntry(ctx context.Context, b *batch, e entry, id string, ids ta
 	for _, l := range e.links {
 		reason := r.say(textWasSkipped, "{line}", l.target)
 		if target := ids[storedRow(l.target)]; target != nil {
-			refused, err := r.into.Refer(ctx, b.tx, id, l.field, target[0])
+			refused, err := r.into.Refer(ctx, b.tx, id, l.field, target[0], v.Linked[l.field])
 			if err != nil {
 				return err
 			}

@@ -31,10 +31,12 @@ type Clues struct {
 	Unclear  []string   `json:"unclear,omitempty"` // examples of the others
 	Doubtful int        `json:"doubtful,omitempty"`
 
+	Percent string `json:"percent,omitempty"` // an example with that sign
+
 	// Only dates have these.
 	Marks        string `json:"marks,omitempty"`          // between the days and the months
 	ShortYear    string `json:"short_year,omitempty"`     // an example with a year of two digits
-	HasOpenYears bool   `json:"has_open_years,omitempty"` // from 30 to 49, which can be births or due dates
+	HasOpenYears bool   `json:"has_open_years,omitempty"` // from 30 on, which can be births or due dates
 	HasTimes     bool   `json:"has_times,omitempty"`      // other than midnight
 	Zoned        string `json:"zoned,omitempty"`          // an example with an offset from UTC
 }
@@ -51,6 +53,6 @@ func narrow(cell string) string {
 }
 
 func whole(digits string) int {
-	n, _ := strconv.Atoi(digits) // an expression has matched them
+	n, _ := strconv.Atoi(digits) // an expression or a control has checked them
 	return n
 }

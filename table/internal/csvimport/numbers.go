@@ -30,6 +30,9 @@ func (c *Clues) observeNumber(cell string) {
 	if parts == nil {
 		return
 	}
+	if c.Percent == "" && strings.HasSuffix(cell, "%") {
+		c.Percent = cell
+	}
 	switch number, unclear := parts[2], unclearNumber.FindStringSubmatch(parts[2]); {
 	case unclear != nil:
 		if c.Doubtful++; !slices.ContainsFunc(c.Unclear, func(example string) bool { return strings.Contains(example, unclear[1]) }) {
@@ -58,6 +61,9 @@ func (r reader) numberForForm(cell string, f rows.ImportField, s style) string {
 	if strings.HasSuffix(cell, "-") {
 		cell = minusLast.ReplaceAllString(cell, "-$1")
 	}
+	if s.hasUnit {
+		cell = strings.TrimSpace(strings.TrimSuffix(cell, "%"))
+	}
 	if s.shift == 0 && isPlainNumber(cell) {
 		return cell
 	}
@@ -72,7 +78,7 @@ func (r reader) numberForForm(cell string, f rows.ImportField, s style) string {
 	if rounded := withoutFloatNoise(number); rounded != "" && !f.IsFloat && !r.into.CanRead(f.Name, cell) {
 		number, isRewritten = rounded, true
 	}
-	if s.shift > 0 && !isRewritten {
+	if s.shift != 0 && !isRewritten {
 		number = string(r.into.Locale.ReadNumber(number))
 		isRewritten = number != ""
 	}
@@ -121,11 +127,13 @@ func withoutFloatNoise(number string) string {
 	return ""
 }
 
-// shifted divides a number like 1234.50 by a power of ten. The decimals have no zeros at their end.
+// shifted divides a number like 1234.50 by a power of ten, which can be negative. The decimals have no zeros at their end.
 func shifted(number string, places int) (digits, decimals string) {
 	digits, decimals, _ = strings.Cut(number, ".")
-	digits = strings.Repeat("0", max(0, places+1-len(digits))) + digits
-	return digits[:len(digits)-places], strings.TrimRight(digits[len(digits)-places:]+decimals, "0")
+	point := len(digits) - places
+	all := strings.Repeat("0", max(0, -point)) + digits + decimals + strings.Repeat("0", max(0, -places))
+	point = max(point, 0)
+	return cmp.Or(strings.TrimLeft(all[:point], "0"), "0"), strings.TrimRight(all[point:], "0")
 }
 
 // decimalMarkOf returns the mark with which a form reads three decimals into a field.

@@ -17,7 +17,8 @@ const (
 	fileBytes kind = "file"
 
 	// These have JSON for the piece at their position.
-	equalRows kind = "equal" // the numbers of the rows that equal stored ones
+	equalRows kind = "equal" // the positions of the rows that equal stored ones
+	rowKeys   kind = "keys"  // a rowKey for each row
 	plans     kind = "plan"
 
 	// These are lists. A part has an array in JSON, and its position is the number of elements before it.
@@ -88,6 +89,15 @@ func eachPart[T any](ctx context.Context, db statement.Querier, id string, k kin
 			return err
 		}
 	}
+}
+
+// readAll returns the elements of all parts.
+func readAll[T any](ctx context.Context, db statement.Querier, id string, k kind) (all []T, err error) {
+	err = eachPart(ctx, db, id, k, func(part []T) error {
+		all = append(all, part...)
+		return nil
+	})
+	return all, err
 }
 
 // saveFile copies the upload into the database.

@@ -120,8 +120,8 @@ func (imp Import) Omissions(into *rows.Importer) (sentences []string) {
 	if len(imp.LeftOut()) > 0 {
 		sentences = append(sentences, l.Say(textBelowLeftOut, "{line}", strconv.Itoa(imp.lastRow())))
 	}
-	if imp.Totals > 0 && imp.Answers[controlTotals] != answerKeep {
-		sentences = append(sentences, l.SayCount(textTotalsLeftOut, imp.Totals))
+	if imp.Omitted > 0 {
+		sentences = append(sentences, l.SayCount(textOmitted, imp.Omitted))
 	}
 	return sentences
 }

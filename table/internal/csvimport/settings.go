@@ -9,7 +9,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
-	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -22,7 +21,7 @@ type Settings struct {
 
 // changesRows reports whether the file must be divided again for other settings.
 func (s Settings) changesRows(other Settings) bool {
-	return slices.ContainsFunc([]string{controlEncoding, controlSeparator, controlHead, controlLast, controlTotals}, func(name string) bool {
+	return slices.ContainsFunc([]string{controlEncoding, controlSeparator, controlHead, controlLast, controlOmit}, func(name string) bool {
 		return s.Answers[name] != other.Answers[name]
 	})
 }
@@ -74,7 +73,7 @@ func (imp Import) firstState(into *rows.Importer) State {
 	return Preparing
 }
 
-// Decision is the input of the form on the page of an import. An empty field leaves its control as it is.
+// Decision is the input of the form on the page of an import. An empty field leaves its control as it is, but empties a list.
 type Decision struct {
 	Choice  string         `json:"choice"` // "check", "import", "cancel" or "undo"
 	Step    int            `json:"step"`   // that the page has shown
@@ -84,7 +83,7 @@ type Decision struct {
 	Separator string `json:"separator"`
 	Head      string `json:"head"`
 	Last      string `json:"last"`
-	Totals    string `json:"totals"`
+	Omit      string `json:"omit"`
 	Short     string `json:"short"`
 	Stored    string `json:"stored"`
 }
@@ -104,7 +103,7 @@ type ColumnChoice struct {
 func (d Decision) values() map[string]string {
 	values := map[string]string{
 		controlEncoding: d.Encoding, controlSeparator: d.Separator, controlHead: d.Head, controlLast: strings.TrimSpace(d.Last),
-		controlTotals: d.Totals, controlShort: d.Short, controlStored: d.Stored,
+		controlOmit: strings.TrimSpace(d.Omit), controlShort: d.Short, controlStored: d.Stored,
 	}
 	for i, c := range d.Columns {
 		for name, value := range map[string]string{"numbers": c.Numbers, "unit": c.Unit, "dates": c.Dates, "years": c.Years, "zone": c.Zone, "words": c.Words} {
@@ -123,7 +122,10 @@ func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, re
 	case err != nil:
 		return false, err
 	case d.Choice == "undo" && imp.CanUndo():
-		imp.State, imp.Cause = Undoing, "" // an undo that has stopped keeps its position
+		if imp.Position == 0 { // otherwise an undo has stopped, and continues there
+			imp.Kept = 0
+		}
+		imp.State, imp.Cause = Undoing, ""
 		return false, e.advance(ctx, tx, imp)
 	case d.Choice == "cancel" && !isUndone && (imp.State.IsWaiting() || imp.State.IsRunning()):
 		return false, e.advance(ctx, tx, imp.in(Cancelled))
@@ -138,8 +140,7 @@ func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, re
 	}
 	isUnchanged := slices.Equal(settings.Fields, imp.Fields) && maps.Equal(settings.Answers, imp.Answers)
 	if isUnchanged && d.Choice == "import" && imp.State == Checked {
-		imp.Survey = csvfile.Survey{UsualCells: imp.Survey.UsualCells} // each batch stores the document again
-		return false, e.advance(ctx, tx, imp.in(Storing))
+		return false, e.start(ctx, tx, into, imp)
 	}
 	changesRows := settings.changesRows(imp.Settings)
 	imp.Settings, imp.Counts = settings, Counts{}
@@ -150,6 +151,19 @@ func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, re
 		imp.State = Reading
 	}
 	return d.Choice == "import", e.advance(ctx, tx, imp)
+}
+
+// start refuses a file that is being stored, because the rows that it lacks so far would not be found equal.
+func (e *Engine) start(ctx context.Context, tx *sql.Tx, into *rows.Importer, imp Import) error {
+	const find = `SELECT EXISTS (SELECT 1 FROM csv_imports WHERE digest = $1 AND resource = $2 AND scope = $3 AND state = 'storing')`
+	var isBeingStored bool
+	if err := tx.QueryRowContext(ctx, find, imp.Digest, imp.Resource, imp.Scope).Scan(&isBeingStored); err != nil {
+		return err
+	}
+	if isBeingStored {
+		return actors.Reject("running", into.Locale.Say(textBeingStored))
+	}
+	return e.advance(ctx, tx, imp.in(Storing))
 }
 
 // lock is Find for a change. A batch that is being stored commits first.
@@ -169,8 +183,12 @@ func (d Decision) settings(imp Import, into *rows.Importer) (Settings, error) {
 	maps.Copy(settings.Answers, imp.Answers)
 	var problems actors.Problems
 	for _, c := range controls.All() {
-		if value := values[c.Name]; value != "" && (value != c.Value || c.Question != "") {
-			problems.Check(c.Name, c.has(value), "unknown", into.Locale.Say(textChooseAnswer))
+		value := values[c.Name]
+		if value == "" && c.Input == LinesInput && c.Question == "" && c.Value != "" {
+			value = noLines
+		}
+		if value != "" && (value != c.Value || c.Question != "") {
+			problems.Check(c.Name, c.has(value), "unknown", into.Locale.Say(textWrongAnswers[c.Input]))
 			settings.Answers[c.Name] = value
 		}
 	}

@@ -24,8 +24,18 @@ type storer struct {
 	singleUntil int // the position up to which rows are added one by one, because a group was refused
 }
 
-// storePiece does with the next rows what the check has planned. It skips and lists those that have become wrong since.
+// storePiece does with the next rows what the check has planned. It skips and lists those that have become wrong since. If other
+// rows are equal by now, it stores nothing, and the user gets a new check.
 func (r run) storePiece(ctx context.Context) (err error) {
+	if r.imp.Position == 0 && r.imp.Earlier == nil && !r.imp.AddsEqual() {
+		if isSame, err := r.hasSameEqualRows(ctx); err != nil {
+			return err
+		} else if !isSame {
+			r.imp.Counts = Counts{IsRepeated: true}
+			return r.moveTo(ctx, r.imp.in(Preparing))
+		}
+	}
+	r.imp.Survey = csvfile.Survey{UsualCells: r.imp.Survey.UsualCells} // each batch stores the document again
 	s := &storer{run: r, entries: map[int]entry{}}
 	if s.piece, err = readPiece(ctx, r.db, r.imp.ID, r.imp.Position); err != nil {
 		return err
@@ -104,7 +114,7 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 	case !isStored:
 		return nil
 	case v.Action == Update:
-		before, refused, err = s.into.Update(ctx, b.tx, v.ID, v.Version, e.ImportedRow, s.updated(e), e.linked())
+		before, refused, err = s.into.Update(ctx, b.tx, v.ID, v.Version, e.ImportedRow, s.updated(e, v), e.linked())
 	case len(e.Problems) > 0: // a deploy has changed the rules
 		refused = e.Problems
 	default:
@@ -121,16 +131,18 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 
 // noteStored gets the earlier values of an updated row, and nil for an added one.
 func (s *storer) noteStored(b *batch, number int, id string, before rows.Values) {
+	w := written{Row: number, Written: rows.Written{ID: id, Before: before, Was: s.verdicts[number].Version}}
 	if before == nil {
 		b.next.Stored++
+		w.Cells = s.keyOf(s.entries[number]).cells()
 	} else {
 		b.next.Updated++
 	}
 	if s.imp.HasLinks {
 		b.targets.add(storedRow(strconv.Itoa(number)), id)
 	}
-	if s.imp.MayUndo && (before == nil || len(before) > 0 && s.into.CanRevert()) {
-		b.written = append(b.written, written{Row: number, Written: rows.Written{ID: id, Before: before}})
+	if before == nil || len(before) > 0 && s.imp.MayUndo && s.into.CanRevert() {
+		b.written = append(b.written, w)
 	}
 }
 

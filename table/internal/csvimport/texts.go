@@ -19,10 +19,10 @@ var (
 	textColumn         = texts.New("Column {letters}")
 	textChooseColumn   = texts.New("Choose the column for “{label}”, or add one to the file.")
 	textChooseAnyField = texts.New("Choose a field for at least one column.")
-	textChooseAnswer   = texts.New("Choose one of the answers.")
 	textChooseField    = texts.New("Choose one of the fields.")
 	textFieldIsTaken   = texts.New("Another column has this field.")
 	textChanged        = texts.New("This import was changed in another window. Look at it again.")
+	textBeingStored    = texts.New("Another import is storing this file right now. Wait until it has ended.")
 	textReadAsKeys     = texts.New("The cells are read as the keys of records that are already stored.")
 	textSameHead       = texts.New("Another column has the same head.")
 	textOnlyExported   = texts.New("This column of the export cannot be imported.")
@@ -46,10 +46,10 @@ var (
 	textAskLast       = texts.New("The end of the file looks like a total or a footer. Where does the table end?")
 	textLeaveFrom     = texts.New("Leave out line {line} and all below it")
 	textKeepAll       = texts.New("Import all rows")
-	textTotals        = texts.New("Totals (lines {lines})")
-	textAskTotals     = texts.New("These lines have the sums of other rows: {lines}. Are they totals?")
-	textLeaveTotals   = texts.New("Leave them out")
-	textKeepTotals    = texts.New("Import them as records")
+	textOmit          = texts.New("Lines to leave out, like 5, 9-12")
+	textAskOmit       = locale.NewPlural("This line looks like a total or a heading. Is it a record?", "{count} lines look like totals or headings. Are they records?")
+	textLeaveOdd      = texts.New("No, do not import")
+	textKeepOdd       = texts.New("Yes, import")
 	textShortRows     = texts.New("Rows with far fewer cells")
 	textSkipShort     = texts.New("List them as errors")
 	textKeepShort     = texts.New("Take the missing cells as empty")
@@ -62,9 +62,13 @@ var (
 	textUpdateBy        = texts.New("Update records with the same “{label}”")
 	textUpdateByDetail  = texts.New("Only the columns of the file change, and other rows are added")
 
-	textAboveLeftOut  = texts.New("The text above line {line} is left out.")
-	textBelowLeftOut  = texts.New("The rows below line {line} are left out.")
-	textTotalsLeftOut = locale.NewPlural("1 total between the records is left out.", "{count} totals between the records are left out.")
+	textAboveLeftOut = texts.New("The text above line {line} is left out.")
+	textBelowLeftOut = texts.New("The rows below line {line} are left out.")
+	textOmitted      = locale.NewPlural("1 line between the records is left out.", "{count} lines between the records are left out.")
+
+	textWrongAnswers = map[Input]string{
+		0: texts.New("Choose one of the answers."), LineInput: texts.New("Enter the number of a line."), LinesInput: texts.New("Enter numbers of lines, like 5, 9-12."),
+	}
 
 	textSeparators = map[rune]string{
 		',': texts.New("Commas"), ';': texts.New("Semicolons"), '\t': texts.New("Tab characters"), '|': texts.New("Vertical bars"),
@@ -91,8 +95,13 @@ var (
 	textMistake     = texts.New("A mistake, so the row is skipped")
 	textThatText    = texts.New("Exactly this text")
 
-	// textUnits are for the numbers of places by which the decimal mark moves.
-	textUnits = []string{0: texts.New("Without a conversion"), 2: texts.New("Divided by 100"), 3: texts.New("Divided by 1,000")}
+	textAskPercent = texts.New("“{column}” has percentages like {example}. How are they stored?")
+
+	// conversions have the number of places by which the decimal mark moves to the left.
+	conversions = []struct {
+		places int
+		text   string
+	}{{0, texts.New("Without a conversion")}, {2, texts.New("Divided by 100")}, {3, texts.New("Divided by 1,000")}, {-3, texts.New("Multiplied by 1,000")}}
 
 	textNotations = map[Notation]string{
 		DayFirst:     texts.New("The day comes first"),

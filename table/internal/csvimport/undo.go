@@ -5,21 +5,26 @@ import (
 	"database/sql"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// rowsPerUndo is the number of rows that are taken back together. A batch can end only between two such groups.
-const rowsPerUndo = 50
+// The number of rows that are taken back together begins low, and grows while that is quick. A foreign key without an index makes it slow.
+const (
+	firstRowsPerUndo = 5
+	maxRowsPerUndo   = 100
+)
 
 // maxJoinedRows limits the rows that are taken back together because they refer to each other in a cycle.
 const maxJoinedRows = 1000
 
-// written is a row that an undo can take back. A row that gets references to others of the file has a second entry, with only those.
+// written is a row that the import has added or updated. A row that gets references to others of the file has a second entry, with only those.
 type written struct {
 	rows.Written
-	Row int `json:"line"`
+	Row   int    `json:"line"`
+	Cells string `json:"cells,omitempty"` // of the rowKey of an added row
 
 	RefersTo []string `json:"refers_to,omitempty"`
 	Replaces string   `json:"replaces,omitempty"`  // the version before these references
@@ -28,6 +33,9 @@ type written struct {
 
 // addVersions reads the rows of a batch back, because the database and a function for writes can store other values than they got.
 func (r run) addVersions(ctx context.Context, b *batch) error {
+	if !r.imp.MayUndo {
+		return nil
+	}
 	ids := make([]string, len(b.written))
 	for i, w := range b.written {
 		ids[i] = w.ID
@@ -41,6 +49,11 @@ func (r run) addVersions(ctx context.Context, b *batch) error {
 
 // undoPart takes back the rows of the next part of the list, and lists those that it keeps.
 func (r run) undoPart(ctx context.Context) error {
+	if r.imp.Position == 0 { // an earlier undo may have kept rows
+		if err := r.deleteAll(ctx, r.imp, keptList.content()); err != nil {
+			return err
+		}
+	}
 	list := writtenList
 	if r.imp.HasLinks {
 		if list = orderedList; !r.imp.IsOrdered {
@@ -51,14 +64,15 @@ func (r run) undoPart(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	size := firstRowsPerUndo
 	return r.inBatches(ctx, r.imp.Position+len(part), Undone, func(ctx context.Context, b *batch) error {
-		size := rowsPerUndo
-		if !r.into.InsertsInBulk() { // each row has statements of its own
-			size /= 5
-		}
-		group := firstGroup(part[b.next.Position-r.imp.Position:], size)
+		group, start := firstGroup(part[b.next.Position-r.imp.Position:], size), time.Now()
 		b.next.Position += len(group)
-		return r.takeBack(ctx, b, group)
+		err := r.takeBack(ctx, b, group)
+		if time.Since(start) < batchTime/4 {
+			size = min(2*size, maxRowsPerUndo)
+		}
+		return err
 	})
 }
 
@@ -76,11 +90,11 @@ func (r run) takeBack(ctx context.Context, b *batch, group []written) error {
 	for _, w := range group {
 		wanted = append(wanted, w.Written)
 	}
-	reasons, err := r.into.TakeBack(ctx, b.tx, wanted)
+	count, reasons, err := r.into.TakeBack(ctx, b.tx, wanted)
 	if err != nil {
 		return err
 	}
-	b.next.TakenBack += len(group) - len(reasons)
+	b.next.TakenBack += count
 	visible, err := r.into.ReadStored(ctx, b.tx, slices.Collect(maps.Keys(reasons)))
 	for _, w := range group {
 		if reason, isKept := reasons[w.ID]; isKept {

@@ -23,8 +23,8 @@ const MaxRows = 500_000
 // maxOpen limits the files that one user has in the database.
 const maxOpen = 10
 
-// maxShownTotals limits the lines that a question names.
-const maxShownTotals = 8
+// maxOddLines limits the lines that a question shows.
+const maxOddLines = 6
 
 // Upload copies a file into the database, matches its columns, and starts the check unless the user has to answer first. imp has the
 // Ref without an ID, the list, the presets, and the name and digest of the file. The error is a *csvfile.Refusal if the file is at fault.
@@ -103,8 +103,8 @@ func (r run) readAgain(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if file.Separator != imp.Format.Separator || file.HeadRow != imp.Format.HeadRow { // the other answers were about another table
-		maps.DeleteFunc(imp.Answers, func(name, _ string) bool { return name == controlTotals || strings.HasPrefix(name, "columns.") })
+	if len(file.Head) != len(imp.Columns) { // these answers were about other columns
+		maps.DeleteFunc(imp.Answers, func(name, _ string) bool { return strings.HasPrefix(name, "columns.") })
 	}
 	return r.divide(ctx, r.into, imp, file)
 }
@@ -113,17 +113,21 @@ func (r run) readAgain(ctx context.Context) error {
 func (e *Engine) divide(ctx context.Context, into *rows.Importer, imp Import, file *csvfile.File) (err error) {
 	before := imp.Columns
 	imp.Layout = Layout{
-		Format: file.Format, Survey: file.Survey, Totals: len(file.Totals), Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
+		Format: file.Format, Survey: file.Survey, Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
 	}
-	imp.Survey.Totals = file.Totals[:min(len(file.Totals), maxShownTotals)]
-	if imp.IsExport && !file.HasSums { // its last row is a record of any shape
-		imp.Survey.FooterRow = 0
+	if imp.IsExport && !file.HasSums { // its rows are records of any shape
+		imp.Survey.FooterRow, imp.Survey.OddRows = 0, nil
 	}
 	if err := e.copyRecords(ctx, into.Dialect, &imp, file); err != nil {
 		return err
 	}
 	if imp.Rows == 0 {
 		imp.Refusal = into.Locale.Say(textNoRowsUpTo, "{line}", strconv.Itoa(imp.lastRow()))
+	}
+	for i, column := range imp.Columns[:min(len(imp.Columns), len(before))] {
+		if !slices.Equal(column.Words, before[i].Words) || !slices.Equal(column.Nulls, before[i].Nulls) { // the answer was about other words
+			delete(imp.Answers, columnControl(i, "words"))
+		}
 	}
 	imp.Fields = headsOf(into).rematch(imp.Columns, before, imp.Fields)
 	if imp.Target, err = e.readTarget(ctx, into, imp.Ref); err != nil {
@@ -135,12 +139,20 @@ func (e *Engine) divide(ctx context.Context, into *rows.Importer, imp Import, fi
 // copyRecords also counts the rows, and lets the columns learn from them.
 func (e *Engine) copyRecords(ctx context.Context, d *csvfile.Dialect, imp *Import, file *csvfile.File) error {
 	pieces, last := pieceWriter{engine: e, imp: *imp}, imp.lastRow()
+	omitted, _ := parseLines(imp.omittedLines()) // Decide has checked an answer
 	width := max(len(file.Head), file.UsualCells)
 	for row, err := range file.Rows() {
 		if err != nil {
 			return err
 		}
-		if _, isTotal := slices.BinarySearch(file.Totals, row.Number); row.Number > last || isTotal && imp.Answers[controlTotals] != answerKeep {
+		if _, isOdd := slices.BinarySearch(imp.Survey.OddRows, row.Number); isOdd && len(imp.OddLines) < maxOddLines {
+			imp.OddLines = append(imp.OddLines, csvfile.LineOf(row))
+		}
+		if row.Number > last {
+			continue
+		}
+		if omitted.has(row.Number) {
+			imp.Omitted++
 			continue
 		}
 		if len(row.Cells) <= width { // in a wider row, a separator inside of a cell may have shifted the others

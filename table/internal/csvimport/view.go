@@ -41,10 +41,9 @@ type View struct {
 	Recent []Import
 
 	Import
-	WasImported bool // another import has stored rows of the same file in the same list
-	Samples     []Sample
-	Errors      Listing
-	Records     Listing // the changes before the import, or the kept rows after its undo
+	Samples []Sample
+	Errors  Listing
+	Records Listing // the changes before the import, or the kept rows after its undo
 }
 
 // Listing is one page of a list. The cells of its rows are short.
@@ -81,12 +80,7 @@ func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
 	if v.Records, err = readListing(ctx, tx, v.ID, changeList, at.RecordPage, v.Changes); err != nil {
 		return v, err
 	}
-	if v.Samples, err = readSamples(ctx, tx, v.Import); err != nil {
-		return v, err
-	}
-	const earlier = `
-		SELECT EXISTS (SELECT 1 FROM csv_imports WHERE digest = $1 AND resource = $2 AND scope = $3 AND id <> $4 AND (stored > 0 OR state = 'storing'))`
-	err = tx.QueryRowContext(ctx, earlier, v.Digest, v.Resource, v.Scope, v.ID).Scan(&v.WasImported)
+	v.Samples, err = readSamples(ctx, tx, v.Import)
 	return v, err
 }
 

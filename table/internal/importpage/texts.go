@@ -55,7 +55,7 @@ var (
 	textNothing  = texts.New("Nothing was imported.")
 	textPartly   = texts.New("The rows up to line {line} were imported, except those with errors. They stay in the list.")
 	textUnlinked = texts.New("They may lack their references to other rows of the file.")
-	textRepeated = texts.New("This file was already imported into this list. Another import can add its rows a second time.")
+	textRepeated = texts.New("Nothing is imported yet. The list has changed since the check, so the file was checked again.")
 
 	textCounts          = texts.New("New: {new}. Changed: {changed}. Equal: {equal}. With errors: {wrong}.")
 	textWillPass        = locale.NewPlural("1 row equals a stored one, and will be skipped.", "{count} rows equal stored ones, and will be skipped.")
@@ -63,8 +63,8 @@ var (
 	textPassed          = locale.NewPlural("Skipped because the list had it: 1 row.", "Skipped because the list had them: {count} rows.")
 	textAddedAndUpdated = texts.New("Added: {added}. Updated: {updated}.")
 
-	textUndoAdded   = texts.New("For seven days, Undo deletes the added rows, unless they were changed or referred to since.")
-	textUndoAll     = texts.New("For seven days, Undo deletes the added rows and takes the updates back, unless a row was changed or referred to since.")
+	textUndoAdded   = texts.New("For seven days after the import, Undo deletes the added rows, unless they were changed or referred to since.")
+	textUndoAll     = texts.New("For seven days after the import, Undo deletes the added rows and takes the updates back, unless a row was changed or referred to since.")
 	textUpdatesStay = texts.New("Updates of this list cannot be taken back.")
 	textNoUndo      = texts.New("You cannot undo this import.")
 	textUndoStopped = texts.New("The undo has stopped before its end.")
@@ -79,17 +79,19 @@ var (
 
 // These are its buttons, and what follows them.
 var (
-	textConfirm     = locale.NewPlural("Import 1 row", "Import {count} rows")
-	textRefresh     = texts.New("Refresh")
-	textBack        = texts.New("Back to {list}")
-	textAnother     = texts.New("Import another file")
-	textCancel      = texts.New("Cancel the import")
-	textUndo        = texts.New("Undo the import")
-	textCheckAgain  = texts.New("Check again")
-	textSeeChanges  = texts.New("See the changes")
-	textSeeErrors   = texts.New("See the errors")
-	textChecksAgain = texts.New("Nothing is imported yet. After your changes, the file is checked again.")
-	textNoImport    = texts.New("This import does not exist, or has expired.")
+	textConfirm       = locale.NewPlural("Import 1 row", "Import {count} rows")
+	textRefresh       = texts.New("Refresh")
+	textBack          = texts.New("Back to {list}")
+	textAnother       = texts.New("Import another file")
+	textCancel        = texts.New("Cancel the import")
+	textUndo          = texts.New("Undo the import")
+	textCheckAgain    = texts.New("Check again")
+	textAskUndo       = texts.New("Undo this import?")
+	textEarlierValues = texts.New("Download the earlier values")
+	textSeeChanges    = texts.New("See the changes")
+	textSeeErrors     = texts.New("See the errors")
+	textChecksAgain   = texts.New("Nothing is imported yet. After your changes, the file is checked again.")
+	textNoImport      = texts.New("This import does not exist, or has expired.")
 )
 
 // These are about its preview and its columns.

@@ -94,12 +94,12 @@ func (w wording) details(imp csvimport.Import, controls csvimport.Controls) (p p
 	case csvimport.Undone:
 		p.addIf(imp.Cause != "", w.Say(textUndoStopped)+" "+w.Say(textCauses[imp.Cause]))
 		p.addIf(imp.Kept > 0, w.SayCount(textKept, imp.Kept))
-		p.addIf(imp.Updated > 0 && !w.into.CanRevert(), w.Say(textUpdatesStay))
-		return p
 	default:
 		return paragraphs{w.Say(textMayLeave)}
 	}
-	p.addIf(imp.CanUndo(), w.undo(imp.Updated))
+	canUndo := imp.CanUndo() && imp.State != csvimport.Undone
+	p.addIf(canUndo, w.undo(imp.Updated))
+	p.addIf(!canUndo && imp.Updated > 0 && !w.into.CanRevert(), w.Say(textUpdatesStay))
 	return p
 }
 

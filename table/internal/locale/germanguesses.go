@@ -25,20 +25,25 @@ var germanOfFileGuesses = map[string]string{
 	"Line {line}":          "Zeile {line}",
 	"The text above line {line} is left out.": "Der Text über Zeile {line} wird ausgelassen.",
 
-	"Last line of the table":                   "Letzte Zeile der Tabelle",
-	"Leave out line {line} and all below it":   "Zeile {line} und alle darunter auslassen",
+	"Last line of the table":                 "Letzte Zeile der Tabelle",
+	"Leave out line {line} and all below it": "Zeile {line} und alle darunter auslassen",
+	"Lines to leave out, like 5, 9-12":       "Auszulassende Zeilen, etwa 5, 9-12",
+	"No, do not import":                      "Nein, nicht importieren",
+	"Yes, import":                            "Ja, importieren",
+	"Enter the number of a line.":            "Geben Sie die Nummer einer Zeile ein.",
+	"Enter numbers of lines, like 5, 9-12.":  "Geben Sie Nummern von Zeilen ein, etwa 5, 9-12.",
+	"Multiplied by 1,000":                    "Mit 1.000 multipliziert",
+
+	"This line looks like a total or a heading. Is it a record?":      "Diese Zeile sieht wie eine Summe oder eine Überschrift aus. Ist sie ein Eintrag?",
+	"{count} lines look like totals or headings. Are they records?":   "{count} Zeilen sehen wie Summen oder Überschriften aus. Sind es Einträge?",
+	"1 line between the records is left out.":                         "1 Zeile zwischen den Einträgen wird ausgelassen.",
+	"{count} lines between the records are left out.":                 "{count} Zeilen zwischen den Einträgen werden ausgelassen.",
+	"“{column}” has percentages like {example}. How are they stored?": "„{column}“ enthält Prozentwerte wie {example}. Wie werden sie gespeichert?",
+
 	"Import all rows":                          "Alle Zeilen importieren",
 	"The rows below line {line} are left out.": "Die Zeilen nach Zeile {line} werden ausgelassen.",
 	"The end of the file looks like a total or a footer. Where does the table end?": "" +
 		"Das Ende der Datei sieht wie eine Summe oder eine Fußzeile aus. Wo endet die Tabelle?",
-
-	"Totals (lines {lines})":                           "Summen (Zeilen {lines})",
-	"Leave them out":                                   "Auslassen",
-	"Import them as records":                           "Als Einträge importieren",
-	"1 total between the records is left out.":         "1 Summe zwischen den Einträgen wird ausgelassen.",
-	"{count} totals between the records are left out.": "{count} Summen zwischen den Einträgen werden ausgelassen.",
-	"These lines have the sums of other rows: {lines}. Are they totals?": "" +
-		"Diese Zeilen enthalten die Summen anderer Zeilen: {lines}. Sind es Summenzeilen?",
 
 	"Rows with far fewer cells":       "Zeilen mit viel weniger Zellen",
 	"List them as errors":             "Als Fehler auflisten",

@@ -114,8 +114,8 @@ var germanOfPages = map[string]string{
 
 	"The rows up to line {line} were imported, except those with errors. They stay in the list.": "" +
 		"Die Zeilen bis Zeile {line} wurden importiert, außer denen mit Fehlern. Sie bleiben in der Liste.",
-	"This file was already imported into this list. Another import can add its rows a second time.": "" +
-		"Diese Datei wurde schon in diese Liste importiert. Ein weiterer Import kann ihre Zeilen ein zweites Mal hinzufügen.",
+	"Nothing is imported yet. The list has changed since the check, so the file was checked again.": "" +
+		"Noch ist nichts importiert. Die Liste hat sich seit der Prüfung geändert, daher wurde die Datei erneut geprüft.",
 
 	"New: {new}. Changed: {changed}. Equal: {equal}. With errors: {wrong}.": "Neu: {new}. Geändert: {changed}. Gleich: {equal}. Mit Fehlern: {wrong}.",
 	"Added: {added}. Updated: {updated}.":                                   "Hinzugefügt: {added}. Aktualisiert: {updated}.",
@@ -127,15 +127,20 @@ var germanOfPages = map[string]string{
 	"Skipped because the list had it: 1 row.":                       "Übersprungen, weil schon in der Liste: 1 Zeile.",
 	"Skipped because the list had them: {count} rows.":              "Übersprungen, weil schon in der Liste: {count} Zeilen.",
 
-	"Import 1 row":        "1 Zeile importieren",
-	"Import {count} rows": "{count} Zeilen importieren",
-	"Refresh":             "Aktualisieren",
-	"Back to {list}":      "Zurück zur Liste „{list}“",
-	"Import another file": "Weitere Datei importieren",
-	"Cancel the import":   "Import abbrechen",
-	"See the errors":      "Fehler ansehen",
-	"See the changes":     "Änderungen ansehen",
-	"Check again":         "Erneut prüfen",
+	"Import 1 row":                "1 Zeile importieren",
+	"Import {count} rows":         "{count} Zeilen importieren",
+	"Refresh":                     "Aktualisieren",
+	"Back to {list}":              "Zurück zur Liste „{list}“",
+	"Import another file":         "Weitere Datei importieren",
+	"Cancel the import":           "Import abbrechen",
+	"See the errors":              "Fehler ansehen",
+	"Undo this import?":           "Diesen Import rückgängig machen?",
+	"Download the earlier values": "Frühere Werte herunterladen",
+	"This value of a stored record cannot be changed.": "Dieser Wert eines gespeicherten Eintrags lässt sich nicht ändern.",
+	"Another import is storing this file right now. Wait until it has ended.": "" +
+		"Ein anderer Import speichert diese Datei gerade. Warten Sie, bis er beendet ist.",
+	"See the changes": "Änderungen ansehen",
+	"Check again":     "Erneut prüfen",
 
 	"Errors":                    "Fehler",
 	"Download all errors":       "Alle Fehler herunterladen",
@@ -169,10 +174,10 @@ var germanOfUndo = map[string]string{
 	"Took back 1 row":         "Import von 1 Zeile rückgängig gemacht",
 	"Took back {count} rows":  "Import von {count} Zeilen rückgängig gemacht",
 
-	"For seven days, Undo deletes the added rows, unless they were changed or referred to since.": "" +
-		"Sieben Tage lang löscht „Rückgängig machen“ die hinzugefügten Zeilen, außer wenn sie inzwischen geändert wurden oder auf sie verwiesen wird.",
-	"For seven days, Undo deletes the added rows and takes the updates back, unless a row was changed or referred to since.": "" +
-		"Sieben Tage lang löscht „Rückgängig machen“ die hinzugefügten Zeilen und nimmt die Aktualisierungen zurück, " +
+	"For seven days after the import, Undo deletes the added rows, unless they were changed or referred to since.": "" +
+		"Bis sieben Tage nach dem Import löscht „Rückgängig machen“ die hinzugefügten Zeilen, sofern sie seitdem weder geändert noch verwendet wurden.",
+	"For seven days after the import, Undo deletes the added rows and takes the updates back, unless a row was changed or referred to since.": "" +
+		"Bis sieben Tage nach dem Import löscht „Rückgängig machen“ die hinzugefügten Zeilen und nimmt die Änderungen zurück, sofern eine Zeile seitdem weder geändert noch verwendet wurde." +
 		"außer wenn eine Zeile inzwischen geändert wurde oder auf sie verwiesen wird.",
 
 	"Updates of this list cannot be taken back.":            "Aktualisierungen lassen sich in dieser Liste nicht rückgängig machen.",

@@ -7,24 +7,25 @@ import (
 	"crypto/sha256"
 	"database/sql"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
+var textOnlyOnce = texts.New("This value of a stored record cannot be changed.")
+
 // idsPerRead limits the parameters of a statement, for which the driver of SQLite needs quadratic time.
 const idsPerRead = 125
 
-// Content is equal for two rows whose cells in an export would be equal in some fields.
-type Content [16]byte
-
-// ContentOf returns the Content of some fields.
-func (im *Importer) ContentOf(row ImportedRow, fields []string) Content {
+// ContentOf returns a digest that is equal for two rows whose cells in an export would be equal in some fields. It is stored.
+func (im *Importer) ContentOf(row ImportedRow, fields []string) string {
 	var cells []byte
 	for _, c := range im.rows.written {
 		if slices.Contains(fields, c.name) {
@@ -32,8 +33,12 @@ func (im *Importer) ContentOf(row ImportedRow, fields []string) Content {
 			cells = fmt.Appendf(cells, "%s %d %s", c.name, len(cell), cell)
 		}
 	}
-	sum := sha256.Sum256(cells)
-	return Content(sum[:len(Content{})])
+	return shortDigest(cells)
+}
+
+func shortDigest(content []byte) string {
+	sum := sha256.Sum256(content)
+	return base64.RawURLEncoding.EncodeToString(sum[:12])
 }
 
 // comparedCell leaves out what an import would drop from a stored value: untidy spaces, trailing zeros and fractions of a second.
@@ -48,17 +53,6 @@ func (t *Table) comparedCell(c column, row any) string {
 	return c.cleaned(cell)
 }
 
-// Given returns those of some fields for which a row has a value of its own. The database has the default for the others.
-func (im *Importer) Given(row ImportedRow, fields []string) []string {
-	if !im.rows.isExisting() {
-		return fields
-	}
-	return slices.DeleteFunc(slices.Clone(fields), func(name string) bool {
-		c, _ := im.rows.column(name)
-		return c.isLeftToDatabase(row.row)
-	})
-}
-
 func (im *Importer) columnsNamed(fields []string) []column {
 	return keep(im.rows.written, func(c column) bool { return slices.Contains(fields, c.name) })
 }
@@ -71,21 +65,19 @@ func (im *Importer) HasStored(ctx context.Context, db statement.Querier) (bool, 
 }
 
 // EachStored calls visit for each row that the user sees. It reads only the written columns.
-func (im *Importer) EachStored(ctx context.Context, db statement.Querier, visit func(ImportedRow)) error {
-	return im.rows.eachWritten(ctx, db, im.rows.selection(), func(row any) { visit(ImportedRow{row: row}) })
-}
-
-func (t *Table) eachWritten(ctx context.Context, db statement.Querier, q statement.Query, visit func(row any)) error {
-	columns := append(slices.Clip(t.written), t.id)
+func (im *Importer) EachStored(ctx context.Context, db statement.Querier, visit func(id string, row ImportedRow)) error {
+	r := im.rows
+	columns := append(slices.Clip(r.written), r.id)
 	selected := make([]string, len(columns))
 	for i, c := range columns {
-		selected[i] = c.sql(t.def.Alias)
+		selected[i] = c.sql(r.def.Alias)
 	}
-	q.Select, q.From = strings.Join(selected, ", "), t.aliased()
+	q := r.selection()
+	q.Select, q.From = strings.Join(selected, ", "), r.aliased()
 	return q.Each(ctx, db, "", func(result *sql.Rows) error {
-		row := t.newRow()
+		row := r.newRow()
 		err := scan(result, columns, row)
-		visit(row)
+		visit(r.idOf(row), ImportedRow{row: row})
 		return err
 	})
 }
@@ -107,36 +99,45 @@ func (im *Importer) ReadStored(ctx context.Context, db statement.Querier, ids []
 	return found, nil
 }
 
-// ReadVersions returns the version of each row with one of the ids, also if the user does not see it.
+// ReadVersions returns the version of each row with one of the ids, also if the user does not see it. A version changes with each column,
+// also with one that the struct lacks. It leaves out empty values, so that it survives a migration which adds a column.
 func (im *Importer) ReadVersions(ctx context.Context, db statement.Querier, ids []string) (map[string]string, error) {
 	r, versions := im.rows.unnarrowed(), map[string]string{}
 	for some := range slices.Chunk(ids, idsPerRead) {
-		if err := r.eachWritten(ctx, db, r.among(some...), func(row any) { versions[r.idOf(row)] = r.versionOf(row) }); err != nil {
+		q := r.among(some...)
+		q.Select, q.From = "CAST("+q.ID+" AS text), "+r.def.Alias+".*", r.aliased()
+		err := q.Each(ctx, db, "", func(result *sql.Rows) error {
+			key, version, err := scanVersion(result)
+			versions[r.keyType().IDOf(key)] = version
+			return err
+		})
+		if err != nil {
 			return nil, err
 		}
 	}
 	return versions, nil
 }
 
-// VersionOf returns a text that changes with each written column of a stored row.
-func (im *Importer) VersionOf(stored ImportedRow) string {
-	return im.rows.versionOf(stored.row)
-}
-
-// versionOf leaves out empty fields, so that a version survives a deploy which adds one.
-func (t *Table) versionOf(row any) string {
-	var fields []byte
-	for _, c := range t.written {
-		if field := c.in(row); !field.IsZero() {
-			value, err := json.Marshal(field.Addr().Interface())
-			if err != nil { // such as NaN
-				value = []byte(t.comparedCell(c, row))
-			}
-			fields = append(append(append(append(fields, c.db...), 0), value...), 0)
+func scanVersion(result *sql.Rows) (key, version string, err error) {
+	names, err := result.Columns()
+	if err != nil {
+		return "", "", err
+	}
+	values, targets := make([]any, len(names)), []any{&key}
+	for i := 1; i < len(names); i++ {
+		targets = append(targets, &values[i])
+	}
+	err = result.Scan(targets...)
+	var content []byte
+	for i, value := range values {
+		if at, isTime := value.(time.Time); isTime {
+			value = at.UTC().Format(time.RFC3339Nano)
+		}
+		if value != nil && !reflect.ValueOf(value).IsZero() {
+			content = fmt.Append(content, names[i], "\x00", value, "\x00")
 		}
 	}
-	sum := sha256.Sum256(fields)
-	return base64.RawURLEncoding.EncodeToString(sum[:9])
+	return key, shortDigest(content), err
 }
 
 // TitleOf returns the name of a row of ReadStored.
@@ -174,9 +175,13 @@ func (im *Importer) hasHiddenLabel(c column, stored any) bool {
 func (im *Importer) Merge(stored, imported ImportedRow, fields []string) (merged ImportedRow, changed []string) {
 	merged.row = copyOf(stored.row)
 	merged.Problems = slices.DeleteFunc(imported.unreadable(), func(p actors.Problem) bool { return !slices.Contains(fields, p.Field) })
-	for _, c := range im.columnsNamed(im.Given(imported, fields)) {
-		staysHidden := im.hasHiddenLabel(c, stored.row) && c.in(imported.row).IsZero()
-		if !c.is("once") && !staysHidden && !merged.HasProblem(c.name) && im.rows.comparedCell(c, stored.row) != im.rows.comparedCell(c, imported.row) {
+	for _, c := range im.columnsNamed(fields) {
+		switch {
+		case merged.HasProblem(c.name), c.isLeftToDatabase(imported.row), im.hasHiddenLabel(c, stored.row) && c.in(imported.row).IsZero():
+		case im.rows.comparedCell(c, stored.row) == im.rows.comparedCell(c, imported.row):
+		case c.is("once"):
+			merged.Problems = append(merged.Problems, actors.Problem{Field: c.name, Code: "once", Message: im.Locale.Say(textOnlyOnce)})
+		default:
 			c.in(merged.row).Set(c.in(imported.row))
 			changed = append(changed, c.name)
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"maps"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -23,6 +22,7 @@ type Written struct {
 	ID      string `json:"id"`
 	Version string `json:"version"`          // that the import has left
 	Before  Values `json:"before,omitempty"` // is empty for an added row
+	Was     string `json:"was,omitempty"`    // the version of an updated row before the import
 }
 
 // CanRevert reports whether TakeBack restores updated rows. An existing table can hold values that no field can.
@@ -30,29 +30,30 @@ func (im *Importer) CanRevert() bool {
 	return !im.rows.isExisting()
 }
 
-// TakeBack restores the rows that an import has updated, and then deletes those that it has added. It returns why it has kept a row, by its
-// id. A row that someone has deleted needs nothing, and is not among them.
-func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written) (kept map[string]string, err error) {
+// TakeBack restores the rows that an import has updated, and then deletes those that it has added. It returns their number, and why it
+// has kept a row, by its id. A row that is gone, or is as it was before the import, needs nothing.
+func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written) (count int, kept map[string]string, err error) {
 	r, ids := im.rows, make([]string, len(written))
 	for i, w := range written {
 		ids[i] = w.ID
 	}
 	if err := r.lockOnPostgres(ctx, tx, ids, "FOR UPDATE"); err != nil { // no row can begin to refer to them either
-		return nil, err
+		return 0, nil, err
 	}
 	versions, err := im.ReadVersions(ctx, tx, ids)
 	if err != nil {
-		return nil, err
+		return 0, nil, err
 	}
 	visible, err := r.idsOf(ctx, tx, r.among(ids...))
 	if err != nil {
-		return nil, err
+		return 0, nil, err
 	}
-	kept = map[string]string{}
+	count, kept = len(written), map[string]string{}
 	var added []string
 	for _, w := range written {
 		switch version, exists := versions[w.ID]; {
-		case !exists:
+		case !exists, version == w.Was:
+			count--
 		case !slices.Contains(visible, w.ID):
 			kept[w.ID] = im.Locale.Say(textKeptHidden)
 		case version != w.Version:
@@ -61,14 +62,15 @@ func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written)
 			added = append(added, w.ID)
 		default:
 			if err := im.keepIfRefused(ctx, tx, w.ID, kept, func() error { return im.revert(ctx, tx, w) }); err != nil {
-				return nil, err
+				return 0, nil, err
 			}
 		}
 	}
 	if added, err = im.withoutUsed(ctx, tx, added, kept); err != nil {
-		return nil, err
+		return 0, nil, err
 	}
-	return kept, im.deleteAdded(ctx, tx, added, kept)
+	err = im.deleteAdded(ctx, tx, added, kept)
+	return count - len(kept), kept, err
 }
 
 func (im *Importer) keepIfRefused(ctx context.Context, tx *sql.Tx, id string, kept map[string]string, change func() error) error {
@@ -82,8 +84,8 @@ func (im *Importer) keepIfRefused(ctx context.Context, tx *sql.Tx, id string, ke
 func (im *Importer) revert(ctx context.Context, tx *sql.Tx, w Written) error {
 	row := im.rows.newRow()
 	return im.rows.Update(ctx, tx, w.ID, row, func() error {
-		for _, c := range im.columnsNamed(slices.Collect(maps.Keys(w.Before))) {
-			if c.in(row).SetZero(); json.Unmarshal(w.Before[c.name], c.in(row).Addr().Interface()) != nil {
+		for _, c := range keep(im.rows.written, func(c column) bool { return w.Before[c.db] != nil }) {
+			if c.in(row).SetZero(); json.Unmarshal(w.Before[c.db], c.in(row).Addr().Interface()) != nil {
 				return actors.Reject("unreadable", im.Locale.Say(textKeptUnreadable))
 			}
 		}
@@ -129,7 +131,11 @@ func (im *Importer) deleteAdded(ctx context.Context, tx *sql.Tx, ids []string, k
 		return err
 	}
 	for _, id := range ids {
-		if err := im.keepIfRefused(ctx, tx, id, kept, deletion(id)); err != nil {
+		unused, err := im.withoutUsed(ctx, tx, []string{id}, kept) // a row that was just kept can refer to it
+		if len(unused) > 0 {
+			err = im.keepIfRefused(ctx, tx, id, kept, deletion(id))
+		}
+		if err != nil {
 			return err
 		}
 	}

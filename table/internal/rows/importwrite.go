@@ -1,13 +1,13 @@
 package rows
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"database/sql"
 	"encoding/json"
 	"errors"
 	"log/slog"
-	"slices"
 	"strings"
 	"time"
 
@@ -116,44 +116,51 @@ func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, isPostgres bool, 
 	return ids, statement.WriteLists(ctx, tx, isPostgres, start, "", values)
 }
 
-// Update gives the stored row with an id the values of some fields, if it still has a version. It reports a refusal as Insert does. The
-// result is what Revert needs to restore these fields, and those of a second list.
+// Update gives the stored row with an id the values of some fields, if it still has a version. It reports a refusal as Insert does. It
+// returns the earlier values of the fields that it or the function for writes has changed, and of those that will be set later.
 func (im *Importer) Update(
 	ctx context.Context, tx *sql.Tx, id, version string, row ImportedRow, fields, later []string,
 ) (before Values, refused []actors.Problem, err error) {
-	errChanged := actors.Reject("changed", im.Locale.Say(textChangedSince))
-	stored := im.rows.newRow()
+	r, errChanged := im.rows, actors.Reject("changed", im.Locale.Say(textChangedSince))
 	refused, err = im.try(ctx, tx, func() error {
-		err := im.rows.Update(ctx, tx, id, stored, func() (err error) {
-			if im.rows.versionOf(stored) != version {
-				return errChanged
+		var old any
+		stored := r.newRow()
+		err := r.Update(ctx, tx, id, stored, func() error {
+			old = copyOf(stored)
+			r.detach(old)
+			if versions, err := im.ReadVersions(ctx, tx, []string{id}); err != nil || versions[id] != version {
+				return cmp.Or(err, errChanged)
 			}
 			merged, changed := im.Merge(ImportedRow{row: stored}, row, fields)
-			if before, err = im.valuesOf(stored, slices.Concat(changed, later)); err != nil {
-				return err
-			}
 			copyColumns(merged.row, stored, im.columnsNamed(changed))
-			var problems actors.Problems
-			for _, p := range merged.Problems {
-				problems.Add(p.Field, p.Code, p.Message)
-			}
-			return problems.Err()
+			return errorOf(merged.Problems)
 		})
-		if failed, ok := errors.AsType[*web.Error](err); ok && failed.Code == "deleted" && before == nil {
+		if _, isMissing := errors.AsType[*web.Error](err); isMissing && old == nil {
 			return errChanged
+		} else if err != nil {
+			return err
 		}
+		before, err = valuesOf(old, append(r.changed(old, stored), im.columnsNamed(later)...))
 		return err
 	})
 	return before, refused, err
 }
 
-// Values has some fields of a row as JSON. It is stored.
+func errorOf(found []actors.Problem) error {
+	var problems actors.Problems
+	for _, p := range found {
+		problems.Add(p.Field, p.Code, p.Message)
+	}
+	return problems.Err()
+}
+
+// Values has some fields of a row as JSON, by their columns. It is stored.
 type Values map[string]json.RawMessage
 
-func (im *Importer) valuesOf(row any, fields []string) (values Values, err error) {
+func valuesOf(row any, columns []column) (values Values, err error) {
 	values = Values{}
-	for _, c := range im.columnsNamed(fields) {
-		if values[c.name], err = json.Marshal(c.in(row).Addr().Interface()); err != nil {
+	for _, c := range columns {
+		if values[c.db], err = json.Marshal(c.in(row).Addr().Interface()); err != nil {
 			return nil, err
 		}
 	}
@@ -170,12 +177,15 @@ func (im *Importer) Insert(ctx context.Context, tx *sql.Tx, row ImportedRow) (id
 }
 
 // Refer sets a reference of the stored row with an id. It reports a refusal as Insert does. Both rows are from the user's file, so the
-// user need not see them.
-func (im *Importer) Refer(ctx context.Context, tx *sql.Tx, id, field, target string) ([]actors.Problem, error) {
+// user need not see them. If a ContentOf the field is given, it must still have that.
+func (im *Importer) Refer(ctx context.Context, tx *sql.Tx, id, field, target, content string) ([]actors.Problem, error) {
 	c, _ := im.rows.column(field)
 	row := im.rows.newRow()
 	return im.try(ctx, tx, func() error {
 		return im.rows.unnarrowed().Update(ctx, tx, id, row, func() error {
+			if content != "" && im.ContentOf(ImportedRow{row: row}, []string{field}) != content {
+				return actors.Reject("changed", im.Locale.Say(textChangedSince))
+			}
 			c.in(row).SetString(target)
 			return nil
 		})

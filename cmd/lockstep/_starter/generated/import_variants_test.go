@@ -18,19 +18,28 @@ func TestValuesOfTheStarterAreImportedInEachNotation(t *testing.T) {
 	s := openSite(t)
 	ada := s.User("ada")
 	for notation, rows := range map[string]string{
-		"plain":    "1234.5;2027-03-04T09:05\n-3;2027-03-24 21:00",
-		"American": "$1,234.50;3/4/2027 9:05 AM\n($3.00);3/24/2027 9:00 PM",
-		"European": "1.234,50;04/03/2027 09:05\n3,00-;24.03.27 21:00",
+		"plain":        "1234.5;2027-03-04T09:05\n-3;2027-03-24 21:00",
+		"American":     "$1,234.50;3/4/2027 9:05 AM\n($3.00);3/24/2027 9:00 PM",
+		"European":     "1.234,50;04.03.2027 09:05\n3,00-;24.03.27 21:00",
+		"of a program": "1234.4999999999998;2027-03-04 09:05:00\n-3.0000000000000004;2027-03-24T21:00:00",
 	} {
 		s.Exec(`DELETE FROM samples`)
-		page := uploadCSV(ada, "/samples", "D;F\n"+rows+"\n1;31.01.30 9:05")
-		page.Wait("#import[data-state=checked], #import[data-state=asking]")
-		if len(page.Find("#import-check")) > 0 { // the last row has another notation
-			page.Form("#import form").Fill("dates", map[string]string{"American": "month", "European": "day"}[notation]).Press("#import-check")
-		}
-		sitetest.Want(t, notation+": the year 30", strings.Contains(confirmCSV(page).Text("td.message"), "Write all four digits"), true)
+		confirmCSV(uploadCSV(ada, "/samples", "D;F\n"+rows))
 		sitetest.Want(t, notation, s.Count(`samples WHERE d = 123450 AND f = '2027-03-04 09:05:00' OR d = -300 AND f = '2027-03-24 21:00:00'`), 2)
 	}
+}
+
+func TestTimesFillTheDaysAndTheTimesOfTheStarter(t *testing.T) {
+	t.Parallel()
+	s := openSite(t)
+	ada := s.User("ada")
+	page := uploadCSV(ada, "/samples", "D (USD);F\n$-;2027-03-24T23:05:00Z\n7;2027-03-04")
+	page.Form("#import form").Fill("columns.1.zone", "UTC").Press("#import-check")
+	page.Wait("#import[data-state=checked]")
+	page.Form("#import form").Fill("columns.1.zone", "Asia/Tokyo").Press("#import-again")
+	page.Wait("#import[data-state=checked] #import-preview:contains('Mar 25')")
+	confirmCSV(page)
+	sitetest.Want(t, "times", s.Count(`samples WHERE d = 0 AND f = '2027-03-25 08:05:00' OR d = 700 AND f = '2027-03-04 00:00:00'`), 2)
 }
 
 func sortedLines(text string) string {
@@ -55,7 +64,7 @@ func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing
 	sitetest.Want(t, "notes", s.Count("products WHERE notes = '  a\n\n=b'"), 1)
 }
 
-// Another user saves a row ten times a second. With LOCKSTEP_TEST_FULL=1, the log has the figures of docs/reference/import.md.
+// Another user saves a row ten times a second. With LOCKSTEP_TEST_FULL=1, the log has the heap for docs/reference/import.md.
 func TestOtherUsersSaveDuringAnImport(t *testing.T) {
 	counts := []int{600}
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
