@@ -44,10 +44,11 @@ func shortDigest(content []byte) string {
 // comparedCell leaves out what an import would drop from a stored value: untidy spaces, trailing zeros and fractions of a second.
 func (t *Table) comparedCell(c column, row any) string {
 	cell, kind := t.locale.Cell(c.in(row).Interface())
-	switch whole, fraction, _ := strings.Cut(cell, t.locale.DecimalMark); {
-	case kind == locale.Number:
+	if kind == locale.Number {
+		whole, fraction, _ := strings.Cut(cell, t.locale.DecimalMark)
 		return whole + "." + strings.TrimRight(fraction, "0")
-	case kind == locale.Date:
+	}
+	if kind == locale.Date {
 		cell, _, _ = strings.Cut(cell, ".")
 	}
 	return c.cleaned(cell)
