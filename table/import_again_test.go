@@ -63,12 +63,12 @@ func TestConfirmationChecksAgainIfOtherRowsAreEqualByThen(t *testing.T) {
 	})
 }
 
-func TestFileIsNotStoredTwiceAtOnce(t *testing.T) {
+func TestTwoImportsDoNotStoreInOneListAtOnce(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
 		second := s.finishImport(s.ben, attachCSV(s.ben.Load(acme+"/categories/import"), "Name\nTea"))
-		s.confirmedCSV(s.ada, acme+"/categories", "Name\nTea")
+		s.confirmedCSV(s.ada, acme+"/categories", "Name\nJam\nTea")
 		second.Form("#import form").Press("#import-confirm")
-		wantPart(t, "alert", second.Form("#import form").Alert(), "Another import is storing this file")
+		wantPart(t, "alert", second.Form("#import form").Alert(), "Another import is storing rows in this list")
 	}, idle)
 }
 
@@ -80,7 +80,6 @@ func TestRowsOfARecentImportAreEqualAlthoughTheyWereStoredDifferently(t *testing
 		})
 		for _, c := range []struct{ reason, list, file string }{
 			{"a function has altered them", "items", "Name,Price,Stock,Status,Notes\nA,1,2,draft,a\nB,3,4,draft,b\nC,5,9,WRONG,c"},
-			{"the row to which they refer was skipped", "orders", "Subject,Status,After\nFirst,WRONG,\nNext,open,First\nLast,open,First"},
 			{"their user does not see them", "orders", "Subject,Status\nPump,open\nDoor,open\nPipe,WRONG"},
 		} {
 			confirmCSV(uploadCSV(w.ben, acme+"/"+c.list, c.file))
@@ -90,6 +89,29 @@ func TestRowsOfARecentImportAreEqualAlthoughTheyWereStoredDifferently(t *testing
 		}
 		w.ben.Header.Set("User", "dee")
 		want(t, "for another technician", checkCSV(w.ben, acme+"/orders", "Subject,Status\nPump,open").Text("#import-status"), "Ready to import 1 row")
+	})
+}
+
+func TestCorrectedFileGivesRowsTheReferencesThatTheFirstImportHadToLeaveOut(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		const file = "A,G,H\nBoss,WRONG,\nAnn,x,Boss\nBo,y,Boss\nCy,y,Ann\nDi,x,Boss"
+		confirmCSV(uploadCSV(s.ada, acme+"/samples", file))
+		s.exec(`UPDATE samples SET g = 'y' WHERE a = 'Ann'; UPDATE samples SET h_id = (SELECT id FROM samples WHERE a = 'Cy') WHERE a = 'Di'`)
+		page := checkCSV(s.ada, acme+"/samples", strings.Replace(file, "WRONG", "x", 1))
+		want(t, "changes", cellsOf(page, "#import-changes + .card"), "3|Ann|H||Boss\n4|Bo|H||Boss")
+		confirmCSV(page)
+		const all = `SELECT string_agg(line, ' ') FROM (
+			SELECT s.a || s.g || coalesce(h.a, '') AS line FROM samples s LEFT JOIN samples h ON h.id = s.h_id ORDER BY 1) AS lines`
+		want(t, "rows", s.text(all), "AnnyBoss Bossx BoyBoss CyyAnn DixCy")
+	})
+}
+
+func TestRowOfAnExistingTableIsNotEqualForHavingTheKeyOfAnImportedOne(t *testing.T) {
+	withOffice(t, func(t *testing.T, o office) {
+		ada := o.serve(t).ada
+		undoCSV(confirmCSV(uploadCSV(ada, acme+"/clerks", "First name,Last name\nAnn,Lee")))
+		confirmCSV(uploadCSV(ada, acme+"/clerks", "First name,Last name\nBo,Li"))
+		want(t, "status", checkCSV(ada, acme+"/clerks", "First name,Last name\nAnn,Lee").Text("#import-status"), "Ready to import 1 row")
 	})
 }
 
@@ -133,10 +155,12 @@ func TestUpdateChangesOnlyTheColumnsOfTheFileAsTheCheckHasShown(t *testing.T) {
 		wantPart(t, "undo", page.Text("#import section"), "takes the updates back")
 
 		must(t, editRow(s.database, s.contacts, "c", func(c *contact) { c.Email = "cy@x" }))
+		must(t, editRow(s.database, s.contacts, "b", func(c *contact) { c.Level = "medium" }))
 		must(t, deleteRows(s.database, s.contacts, "e"))
-		wantPart(t, "result", confirmCSV(page).Text("#import"), "Added: 0. Updated: 1.")
+		want(t, "errors after the import", listedErrors(confirmCSV(page)), "3, 4, 5 Number, 6, 7 Email, 8 SKU")
+		wantPart(t, "result", page.Text("#import"), "Added: 0. Updated: 1.")
 		wantPart(t, "late errors", s.download(s.ada, page.URL()+"/errors.csv"), "\r\n4,,,Someone has changed or deleted this record since the check.\r\n")
-		want(t, "rows", s.contactRows(), "a@x/a/high/ b@x/B/low/2 cy@x/C/low/3 d@x/D/low/4")
+		want(t, "rows", s.contactRows(), "a@x/a/high/ b@x/B/medium/2 cy@x/C/low/3 d@x/D/low/4")
 		want(t, "the other team's row", s.count(`contacts WHERE id = 'n' AND number = 6`), 1)
 	})
 }

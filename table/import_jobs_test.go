@@ -129,7 +129,8 @@ func TestImportTellsARefusalOfItsRuleFromAFailure(t *testing.T) {
 			web.Fail(http.StatusServiceUnavailable, "down", "Not now"): "storing",
 		} {
 			for _, source := range []*error{&ofRule, &ofAsUser} {
-				page := s.confirmedCSV(s.ada, acme+"/categories", fmt.Sprint("Name\nTea ", s.count("csv_imports")))
+				s.exec(`DELETE FROM csv_imports`)
+				page := s.confirmedCSV(s.ada, acme+"/categories", "Name\nTea")
 				*source = answer
 				err := s.perform("import_rows", s.nextStep(page), 1)
 				*source = nil

@@ -56,10 +56,16 @@ func TestUndoKeepsARowThatHasGotLinesAlthoughTheyWouldCascade(t *testing.T) {
 func TestUndoRestoresUpdatedRowsUnlessTheyWereChangedAgain(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
 		s.exec(`INSERT INTO contacts VALUES ('a', 'acme', 1, 'a@x', 'A', 'low', NULL), ('b', 'acme', 2, 'b@x', 'B', '', 2), ('c', 'acme', 3, 'c@x', 'C', 'low', 3)`)
-		page := confirmCSV(chooseStored(uploadCSV(s.ada, contactList, "Email,Level,Number\na@x,high,10\nb@x,high,\nc@x,high,30\nn@x,low,77"), "update:email"))
+		page := confirmCSV(chooseStored(uploadCSV(s.ada, contactList, "Email,Level,Number\na@x,low,0\nb@x,high,\nc@x,high,30\nn@x,low,77"), "update:email"))
 		must(t, editRow(s.database, s.contacts, "c", func(c *contact) { c.SKU = "Mine" }))
 		want(t, "kept", cellsOf(undoCSV(page), "#import-kept + .card"), "4|c@x|It was changed after the import.")
 		want(t, "rows", s.contactRows(), "a@x/A/low/ b@x/B//2 c@x/Mine/high/30")
+
+		s.exec(`UPDATE contacts SET number = 0 WHERE id = 'a'; UPDATE contacts SET sku = 'C' WHERE id = 'c'`)
+		s.exec(`ALTER TABLE contacts ADD COLUMN phone text`)
+		page.Form("#import form").Press("#import-undo")
+		page.WaitText("#import-status", "Took back 4 rows")
+		want(t, "rows after a second undo", s.contactRows(), "a@x/A/low/0 b@x/B//2 c@x/C/low/3")
 	})
 }
 

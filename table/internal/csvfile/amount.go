@@ -12,6 +12,7 @@ import (
 type amount struct {
 	value    float64
 	decimals int
+	slack    float64 // the tolerance for the longest sum; most comparisons need no other
 }
 
 // amountOf reads a number with a sign, and with a currency or a short unit, or hours like 7:30. It takes 1,200 and 1.200 both for 1200,
@@ -30,7 +31,7 @@ func amountOf(cell string) (a amount, isNumber bool) {
 	if hours, minutes, isTime := strings.Cut(number, ":"); isTime {
 		h, errOfHours := strconv.Atoi(hours)
 		m, errOfMinutes := strconv.Atoi(strings.TrimSuffix(minutes, ":00"))
-		return amount{value: float64(60*h + m)}, errOfHours == nil && errOfMinutes == nil
+		return amount{value: float64(60*h + m), slack: 1}, errOfHours == nil && errOfMinutes == nil
 	}
 	if at := strings.LastIndexAny(number, ".,"); at >= 0 {
 		hasOneMark := !strings.ContainsAny(number[:at], ".,")
@@ -51,6 +52,7 @@ func amountOf(cell string) (a amount, isNumber bool) {
 	if a.value /= math.Pow10(a.decimals); strings.ContainsAny(before, "-−(") || after == "-" {
 		a.value = -a.value
 	}
+	a.slack = a.tolerance(maxAddends)
 	return a, true
 }
 
@@ -59,7 +61,9 @@ func isName(before string) bool {
 	letters := strings.TrimFunc(before, func(r rune) bool { return !unicode.IsLetter(r) })
 	count := utf8.RuneCountInString(letters)
 	isCode := count == 3 && letters == strings.ToUpper(letters)
-	hasOthers := strings.ContainsFunc(before, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.Sc, unicode.Z) && !strings.ContainsRune(".+-−(", r) })
+	hasOthers := strings.ContainsFunc(before, func(r rune) bool {
+		return !unicode.In(r, unicode.L, unicode.Sc, unicode.Z) && !strings.ContainsRune(".+-−(", r)
+	})
 	return hasOthers || count > 0 && !isCode && (count > 2 || strings.HasSuffix(before, letters))
 }
 
@@ -73,7 +77,8 @@ func (a amount) tolerance(addends int) float64 {
 }
 
 func (a amount) equals(sum float64, addends int) bool {
-	return math.Abs(a.value-sum) <= a.tolerance(addends)
+	distance := math.Abs(a.value - sum)
+	return (distance <= a.slack || addends > maxAddends) && distance <= a.tolerance(addends)
 }
 
 // grain returns the distance between amounts that are as round as this one.

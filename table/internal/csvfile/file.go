@@ -9,6 +9,7 @@ import (
 	"io"
 	"iter"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -140,7 +141,9 @@ func (f *File) survey() error {
 	if f.HeadRow == NoHead {
 		f.Head = make([]string, min(f.UsualCells, MaxColumns))
 	}
-	odd.finish(&f.Survey)
+	if odd.finish(&f.Survey); len(f.OddRows) == MaxOddRows {
+		return Refuse(textTooManyTotals, "{limit}", strconv.Itoa(MaxOddRows))
+	}
 	return nil
 }
 

@@ -16,6 +16,8 @@ const MaxOddRows = 20_000
 const (
 	// lastRows is the length of a footer, which has totals and the notes below them.
 	lastRows = 8
+	// maxSummedColumns keeps a wide file quick. Its totals show in the first columns too.
+	maxSummedColumns = 12
 	// maxGaps is the number of empty rows up to which the first may end the table.
 	maxGaps = 3
 	// leastFullCells is the width from which a row with one cell is odd.
@@ -35,6 +37,7 @@ type oddFinder struct {
 
 	columns []columnSums
 	blanks  []int // of each column
+	summed  int   // the number of columns with sums
 	records int   // of which the blanks are counted
 	passed  Row   // the last row that is counted
 
@@ -68,9 +71,14 @@ func (f *oddFinder) count(row Row, isRecord bool) {
 			}
 		}
 	}
+	ofRow := shape(blanks)
 	for i, cell := range row.Cells[:min(len(row.Cells), len(f.columns))] {
-		if a, isNumber := amountOf(cell); isNumber && a.value != 0 {
-			f.columns[i].add(a, row.Number, shape(blanks))
+		if c := &f.columns[i]; c.count > 0 || f.summed < maxSummedColumns {
+			if a, isNumber := amountOf(cell); isNumber && a.value != 0 {
+				if c.add(a, row.Number, ofRow); c.count == 1 {
+					f.summed++
+				}
+			}
 		}
 	}
 	if f.passed.Cells != nil && row.Number > f.passed.Number+1 {
@@ -119,7 +127,7 @@ func (f *oddFinder) lookAt(row Row) (l look) {
 	for i, cell := range row.Cells[:min(len(row.Cells), len(f.columns))] {
 		a, isNumber := amountOf(cell)
 		c := &f.columns[i]
-		if !isNumber || !c.isNoCounter && a.value == float64(c.count+1) && (i == 0 || c.count > 2) { // the column counts the rows
+		if !isNumber || c.count == 0 && f.summed == maxSummedColumns || !c.isNoCounter && a.value == float64(c.count+1) && (i == 0 || c.count > 2) { // the column counts the rows
 			continue
 		}
 		if numbers++; c.isTotalOfAll(a) {
@@ -173,7 +181,7 @@ func (f *oddFinder) finish(s *Survey) {
 func (f *oddFinder) oddRows(totals []int, footerRow int) []int {
 	const leastRecords = 4
 	odd := slices.Concat(totals, f.rules)
-	if f.full > len(f.singles) {
+	if f.full > len(f.singles) && len(totals)+len(f.singles) < MaxOddRows {
 		odd = append(odd, f.singles...)
 	}
 	hasNumber := slices.ContainsFunc(f.first.Cells, func(cell string) bool { _, isNumber := amountOf(cell); return isNumber })

@@ -22,7 +22,7 @@ type batch struct {
 	targets                targets
 	problems               []Problem
 	skipped, changes, kept []csvfile.Row
-	written                []written
+	written, rest          []written // the second has the entries of kept
 }
 
 // skip lists a row with its problems.
@@ -77,7 +77,8 @@ func (r run) saveLists(ctx context.Context, b *batch) error {
 		r.saveProblems(ctx, b.tx, b.problems),
 		extend(skippedList, &b.next.Skipped, b.skipped, len(b.skipped)),
 		extend(changeList, &b.next.Changes, b.changes, len(b.changes)),
+		saveJSON(ctx, b.tx, r.imp.ID, writtenList(r.imp.Pass+1), b.next.Kept, b.rest, len(b.rest)),
 		extend(keptList, &b.next.Kept, b.kept, len(b.kept)),
-		extend(writtenList, &b.next.Written, b.written, len(b.written)),
+		extend(writtenList(0), &b.next.Written, b.written, len(b.written)),
 	)
 }

@@ -2,7 +2,6 @@ package csvimport
 
 import (
 	"context"
-	"slices"
 	"strconv"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -28,10 +27,10 @@ type plan map[int]verdict
 
 type verdict struct {
 	Action  Action `json:"action"`
-	ID      string `json:"id,omitempty"`      // of the row that is updated
+	ID      string `json:"id,omitempty"`      // of the row that is updated, or that has the same key
 	Version string `json:"version,omitempty"` // that the check has seen of it
 
-	Untouched []string          `json:"untouched,omitempty"` // references whose cell has the stored label, which may name several rows
+	Untouched []string          `json:"untouched,omitempty"` // fields that it leaves, although the file has their columns
 	Linked    map[string]string `json:"linked,omitempty"`    // the stored content of each reference that Linking sets
 }
 
@@ -47,10 +46,11 @@ func readPlan(ctx context.Context, db statement.Querier, imp Import, p piece) (p
 type finding struct {
 	entry
 	verdict
-	key     rowKey
-	isEqual bool
-	listed  []actors.Problem // its problems, without those that an earlier row lists
-	changes []csvfile.Row
+	key      rowKey
+	isEqual  bool
+	unlinked string           // see equalRow
+	listed   []actors.Problem // its problems, without those that an earlier row lists
+	changes  []csvfile.Row
 }
 
 // checkPiece decides what happens to each row of the next piece. It writes nothing to the rows' own table.
@@ -63,10 +63,8 @@ func (r run) checkPiece(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if r.keyField != "" {
-		if err := r.matchStoredRows(ctx, findings); err != nil {
-			return err
-		}
+	if err := r.matchStoredRows(ctx, findings); err != nil {
+		return err
 	}
 	claimed, err := r.checkUniqueValues(ctx, findings)
 	if err != nil {
@@ -92,16 +90,16 @@ func (r run) checkPiece(ctx context.Context) error {
 }
 
 func (r run) findingsOf(ctx context.Context, p piece) ([]finding, error) {
-	var equal []int
+	var equal []equalRow
 	if err := readJSON(ctx, r.db, r.imp.ID, equalRows, p.first, &equal); err != nil {
 		return nil, err
 	}
 	entries, err := r.decodeRows(ctx, p.rows)
 	findings := make([]finding, len(entries))
 	for i, e := range entries {
-		_, isEqual := slices.BinarySearch(equal, p.first+i)
+		at, isEqual := findEqual(equal, p.first+i)
 		if findings[i] = (finding{entry: e, key: r.keyOf(e), isEqual: isEqual}); isEqual && !r.imp.AddsEqual() {
-			findings[i].Action = Pass
+			findings[i].Action, findings[i].unlinked = Pass, equal[at].Unlinked
 		}
 	}
 	return findings, err
@@ -141,7 +139,10 @@ func (r run) count(b *batch, f finding) verdict {
 		r.skip(b, f.entry, f.listed)
 		return verdict{Action: Skip}
 	case f.Action == Pass:
-		return verdict{Action: Pass}
+		if r.keyField == "" {
+			return verdict{Action: Pass}
+		}
+		return verdict{Action: Pass, ID: f.ID, Version: f.Version}
 	case f.Action == Update:
 		b.next.Changed, b.changes = b.next.Changed+1, append(b.changes, f.changes...)
 	default:

@@ -40,7 +40,10 @@ func (e *Engine) discard(ctx context.Context, imp Import) error {
 	if err := e.deleteAll(ctx, imp, unneeded...); err != nil || imp.State != Expired {
 		return err
 	}
-	lists := []content{allProblems, skippedList.content(), changeList.content(), keptList.content(), writtenList.content(), orderedList.content()}
+	lists := []content{allProblems, skippedList.content(), changeList.content(), keptList.content()}
+	for pass := range imp.Pass + 2 {
+		lists = append(lists, writtenList(pass).content())
+	}
 	if err := e.deleteAll(ctx, imp, lists...); err != nil {
 		return err
 	}

@@ -143,6 +143,7 @@ func (e *Engine) begin(ctx context.Context, imp Import) (context.Context, run, e
 	if err != nil {
 		return nil, run{}, err
 	}
+	into.KnownColumns = imp.Width
 	r, isAllowed := run{e, newReader(imp, into)}, true
 	if imp.State == Undoing {
 		isAllowed, err = e.host.Allows(asUser, imp.Ref, MayUndo)

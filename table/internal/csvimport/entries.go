@@ -48,6 +48,12 @@ func (e entry) linked() (fields []string) {
 	return fields
 }
 
+// withoutLinks returns the entry without those of some fields.
+func (e entry) withoutLinks(fields []string) entry {
+	e.links = slices.DeleteFunc(slices.Clone(e.links), func(l link) bool { return slices.Contains(fields, l.field) })
+	return e
+}
+
 // decodeRows decodes rows as the form would, with the labels that prepareLabels has found.
 func (r run) decodeRows(ctx context.Context, some []csvfile.Row) ([]entry, error) {
 	labels, err := r.readLabels(ctx, some)

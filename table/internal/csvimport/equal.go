@@ -41,6 +41,16 @@ func (r reader) keyOf(e entry) (k rowKey) {
 	return k
 }
 
+// equalRow is a row of the file that equals a stored one.
+type equalRow struct {
+	Position int    `json:"position"`
+	Unlinked string `json:"unlinked,omitempty"` // the id of the stored row, if an import may have left its reference to the own table empty
+}
+
+func findEqual(equal []equalRow, position int) (int, bool) {
+	return slices.BinarySearchFunc(equal, position, func(e equalRow, position int) int { return e.Position - position })
+}
+
 // recentImport is one that has stored rows in the same list.
 type recentImport struct {
 	ID     string `db:"id"`
@@ -60,7 +70,7 @@ func (e *Engine) mayHaveEqualRows(ctx context.Context, into *rows.Importer, ref 
 	return slices.ContainsFunc(recent, func(imp recentImport) bool { return imp.UserID == ref.UserID }), err
 }
 
-// prepareEqualRows stores the positions of the equal rows for each piece.
+// prepareEqualRows stores the equal rows for each piece.
 func (r run) prepareEqualRows(ctx context.Context) error {
 	if !r.imp.HasStored {
 		return nil
@@ -80,7 +90,7 @@ func (r run) prepareEqualRows(ctx context.Context) error {
 	}
 	equal, err := r.findEqualRows(ctx, keys)
 	for _, start := range slices.Backward(starts) {
-		i, _ := slices.BinarySearch(equal, start)
+		i, _ := findEqual(equal, start)
 		if ofPiece := equal[i:]; err == nil && len(ofPiece) > 0 {
 			err = r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
 				return saveJSON(ctx, tx, r.imp.ID, equalRows, start, ofPiece, len(ofPiece))
@@ -93,7 +103,7 @@ func (r run) prepareEqualRows(ctx context.Context) error {
 
 // hasSameEqualRows reports whether the rows that the check has found equal are still those. The check can be a day old.
 func (r run) hasSameEqualRows(ctx context.Context) (bool, error) {
-	checked, err := readAll[int](ctx, r.db, r.imp.ID, equalRows)
+	checked, err := readAll[equalRow](ctx, r.db, r.imp.ID, equalRows)
 	if err != nil {
 		return false, err
 	}
@@ -105,73 +115,85 @@ func (r run) hasSameEqualRows(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	equal, err := r.findEqualRows(ctx, keys)
-	return slices.Equal(equal, checked), err
+	return slices.EqualFunc(equal, checked, func(a, b equalRow) bool { return a.Position == b.Position }), err
 }
 
-// matcher gives each stored row to at most one row of the file.
-type matcher struct {
-	byValues, byCells map[string][]int // the positions of the rows, in their order
-	isEqual           map[int]bool
-}
+// matches gives each row of the file at most one stored row. It has them by their positions.
+type matches map[int]equalRow
 
-// match marks the first row with a digest that is still free, and reports whether there is one.
-func (m matcher) match(positions map[string][]int, digest string) bool {
+// add takes the first of the positions for a digest that is still free, and reports whether there is one.
+func (m matches) add(positions map[string][]int, digest, unlinked string) bool {
 	for len(positions[digest]) > 0 {
 		first := positions[digest][0]
-		if positions[digest] = positions[digest][1:]; !m.isEqual[first] {
-			m.isEqual[first] = true
+		positions[digest] = positions[digest][1:]
+		if _, isTaken := m[first]; !isTaken {
+			m[first] = equalRow{first, unlinked}
 			return true
 		}
 	}
 	return false
 }
 
-// findEqualRows returns their positions in order. It reads the table once, because most tables have no index that finds a row by its values.
-func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]int, error) {
-	m := matcher{map[string][]int{}, map[string][]int{}, map[int]bool{}}
+// findEqualRows returns them in their order. It reads the table once, because most tables have no index that finds a row by its values.
+func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, error) {
+	byValues, byCells := map[string][]int{}, map[string][]int{}
 	for position, k := range keys {
-		if k != (rowKey{}) {
-			m.byValues[k.Values], m.byCells[k.cells()] = append(m.byValues[k.Values], position), append(m.byCells[k.cells()], position)
+		if k.Values != "" {
+			byValues[k.Values] = append(byValues[k.Values], position)
+		}
+		if k.Cells != "" {
+			byCells[k.Cells] = append(byCells[k.Cells], position)
 		}
 	}
-	cellsOf, own, err := r.readRecentRows(ctx, m.byCells)
+	madeOf, err := r.readRecentRows(ctx, func(cells string) bool { return byValues[cells] != nil || byCells[cells] != nil })
 	if err != nil {
 		return nil, err
 	}
-	fields := r.filled()
+	m, fields := matches{}, r.filled()
+	matchCells := func(id string) bool {
+		return m.add(byValues, madeOf[id].cells, "") || m.add(byCells, madeOf[id].cells, id)
+	}
 	err = r.into.EachStored(ctx, r.db, func(id string, stored rows.ImportedRow) {
-		if !m.match(m.byValues, r.into.ContentOf(stored, fields)) {
-			m.match(m.byCells, cellsOf[id])
+		if !matchCells(id) {
+			m.add(byValues, r.into.ContentOf(stored, fields), "")
 		}
-		delete(cellsOf, id)
+		delete(madeOf, id)
 	})
 	if err != nil {
 		return nil, err
 	}
-	// The user's own rows count also if the user does not see them.
-	hidden, err := r.into.ReadVersions(ctx, r.db, slices.DeleteFunc(own, func(id string) bool { return cellsOf[id] == "" }))
+	maps.DeleteFunc(madeOf, func(_ string, row recentRow) bool { return !row.isOwn }) // those count also if the user does not see them
+	hidden, err := r.into.ReadVersions(ctx, r.db, slices.Collect(maps.Keys(madeOf)))
 	for id := range hidden {
-		m.match(m.byCells, cellsOf[id])
+		matchCells(id)
 	}
-	return slices.Sorted(maps.Keys(m.isEqual)), err
+	return slices.SortedFunc(maps.Values(m), func(a, b equalRow) int { return a.Position - b.Position }), err
 }
 
-// readRecentRows returns the cells of the rows that recent imports have made of wanted cells, by their ids, and the ids of the user's own.
-func (r run) readRecentRows(ctx context.Context, wanted map[string][]int) (cellsOf map[string]string, own []string, err error) {
+// recentRow is a row that a recent import has added.
+type recentRow struct {
+	cells string
+	isOwn bool // that was the user's import
+}
+
+// readRecentRows returns the rows with wanted cells, by their ids. If another row can have got such an id, it demands the same version.
+func (r run) readRecentRows(ctx context.Context, isWanted func(cells string) bool) (map[string]recentRow, error) {
 	recent, err := r.recentImports(ctx, r.imp.Ref)
-	cellsOf = map[string]string{}
+	found := map[string]recentRow{}
 	for _, imp := range recent {
-		err = cmp.Or(err, eachPart(ctx, r.db, imp.ID, writtenList, func(part []written) error {
+		err = cmp.Or(err, eachPart(ctx, r.db, imp.ID, writtenList(0), func(part []written) (err error) {
+			part = slices.DeleteFunc(part, func(w written) bool { return !isWanted(w.Cells) })
+			var versions map[string]string
+			if r.into.ReusesIDs() {
+				versions, err = r.into.ReadVersions(ctx, r.db, idsOf(part))
+			}
 			for _, w := range part {
-				if wanted[w.Cells] == nil {
-					continue
-				}
-				if cellsOf[w.ID] = w.Cells; imp.UserID == r.imp.UserID {
-					own = append(own, w.ID)
+				if !r.into.ReusesIDs() || versions[w.ID] == w.Version {
+					found[w.ID] = recentRow{w.Cells, imp.UserID == r.imp.UserID}
 				}
 			}
-			return nil
+			return err
 		}))
 	}
-	return cellsOf, own, err
+	return found, err
 }

@@ -109,6 +109,8 @@ type Layout struct {
 type Target struct {
 	HasStored bool     `json:"has_stored"` // there are rows that those of the file can equal
 	KeyFields []string `json:"key_fields"` // by which the user may update rows
+	Width     int      `json:"width"`      // the number of its columns
+	MayUpdate bool     `json:"may_update"`
 	MayUndo   bool     `json:"may_undo"`
 }
 
@@ -132,10 +134,10 @@ type Counts struct {
 	Late    int `json:"late"`    // skipped rows that the check had found right
 	ToRow   int `json:"to_line"` // of the last row that Storing has passed
 
-	Written   int  `json:"written"`    // the entries that an undo has to pass
-	IsOrdered bool `json:"is_ordered"` // see orderWritten
-	TakenBack int  `json:"taken_back"`
-	Kept      int  `json:"kept"` // rows that an undo has left as they are
+	Written   int `json:"written"` // the entries that an undo has to pass
+	Pass      int `json:"pass"`    // names the list with those entries: see writtenList
+	TakenBack int `json:"taken_back"`
+	Kept      int `json:"kept"` // rows that an undo has left as they are
 }
 
 // End returns the position at which the current state ends.

@@ -35,6 +35,7 @@ func (r run) linkPiece(ctx context.Context) error {
 	}
 	return r.inBatches(ctx, p.end(), Done, func(ctx context.Context, b *batch) error {
 		e := entries[b.next.Position-r.imp.Position]
+		e = e.withoutLinks(verdicts[e.Number].Untouched)
 		b.next.Position++
 		if own := ids[storedRow(strconv.Itoa(e.Number))]; own != nil && len(e.links) > 0 {
 			return r.linkEntry(ctx, b, e, verdicts[e.Number], own[0], ids)

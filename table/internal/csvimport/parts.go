@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"encoding/json"
 	"io"
+	"strconv"
 
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -17,7 +18,7 @@ const (
 	fileBytes kind = "file"
 
 	// These have JSON for the piece at their position.
-	equalRows kind = "equal" // the positions of the rows that equal stored ones
+	equalRows kind = "equal" // an equalRow for each row that equals a stored one
 	rowKeys   kind = "keys"  // a rowKey for each row
 	plans     kind = "plan"
 
@@ -25,9 +26,13 @@ const (
 	skippedList kind = "skipped" // csvfile.Row
 	changeList  kind = "changes" // csvfile.Row with the cells of ChangeHeads
 	keptList    kind = "kept"    // csvfile.Row with the cells of KeptHeads
-	writtenList kind = "written" // written
-	orderedList kind = "ordered" // the same after orderWritten
 )
+
+// writtenList returns the kind of a list of written. The import makes the first. Each pass over a list makes the next, with the rows in
+// the order for an undo, or with those that an undo has kept.
+func writtenList(pass int) kind {
+	return kind("written " + strconv.Itoa(pass))
+}
 
 func savePart(ctx context.Context, tx *sql.Tx, id string, k kind, position int, content []byte) error {
 	const write = `INSERT INTO csv_import_parts (import_id, kind, position, content) VALUES ($1, $2, $3, $4)`

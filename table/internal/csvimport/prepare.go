@@ -32,8 +32,10 @@ func (e *Engine) readTarget(ctx context.Context, into *rows.Importer, ref Ref) (
 	if t.MayUndo, err = e.host.Allows(ctx, ref, MayUndo); err != nil {
 		return t, err
 	}
-	mayUpdate, err := e.host.Allows(ctx, ref, MayUpdate)
-	if mayUpdate {
+	if t.Width, err = into.CountColumns(ctx, e.db); err != nil {
+		return t, err
+	}
+	if t.MayUpdate, err = e.host.Allows(ctx, ref, MayUpdate); t.MayUpdate {
 		t.KeyFields, err = into.KeyFields(ctx, e.db, e.isPostgres)
 	}
 	return t, err

@@ -122,8 +122,8 @@ func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, re
 	case err != nil:
 		return false, err
 	case d.Choice == "undo" && imp.CanUndo():
-		if imp.Position == 0 { // otherwise an undo has stopped, and continues there
-			imp.Kept = 0
+		if imp.State == Undone && imp.Cause == "" { // an undo that has stopped continues at its position
+			imp.Pass, imp.Written, imp.Kept = imp.Pass+1, imp.Kept, 0
 		}
 		imp.State, imp.Cause = Undoing, ""
 		return false, e.advance(ctx, tx, imp)
@@ -153,11 +153,11 @@ func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, re
 	return d.Choice == "import", e.advance(ctx, tx, imp)
 }
 
-// start refuses a file that is being stored, because the rows that it lacks so far would not be found equal.
+// start refuses while another import stores rows in the list, because those that are still to come would not be found equal.
 func (e *Engine) start(ctx context.Context, tx *sql.Tx, into *rows.Importer, imp Import) error {
-	const find = `SELECT EXISTS (SELECT 1 FROM csv_imports WHERE digest = $1 AND resource = $2 AND scope = $3 AND state = 'storing')`
+	const find = `SELECT EXISTS (SELECT 1 FROM csv_imports WHERE resource = $1 AND scope = $2 AND state = 'storing')`
 	var isBeingStored bool
-	if err := tx.QueryRowContext(ctx, find, imp.Digest, imp.Resource, imp.Scope).Scan(&isBeingStored); err != nil {
+	if err := tx.QueryRowContext(ctx, find, imp.Resource, imp.Scope).Scan(&isBeingStored); err != nil {
 		return err
 	}
 	if isBeingStored {

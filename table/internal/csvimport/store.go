@@ -27,7 +27,7 @@ type storer struct {
 // storePiece does with the next rows what the check has planned. It skips and lists those that have become wrong since. If other
 // rows are equal by now, it stores nothing, and the user gets a new check.
 func (r run) storePiece(ctx context.Context) (err error) {
-	if r.imp.Position == 0 && r.imp.Earlier == nil && !r.imp.AddsEqual() {
+	if r.imp.Position == 0 && r.imp.Earlier == nil && !r.imp.AddsEqual() && r.keyField == "" {
 		if isSame, err := r.hasSameEqualRows(ctx); err != nil {
 			return err
 		} else if !isSame {
@@ -35,12 +35,15 @@ func (r run) storePiece(ctx context.Context) (err error) {
 			return r.moveTo(ctx, r.imp.in(Preparing))
 		}
 	}
-	r.imp.Survey = csvfile.Survey{UsualCells: r.imp.Survey.UsualCells} // each batch stores the document again
+	r.imp.Survey, r.imp.OddLines = csvfile.Survey{UsualCells: r.imp.Survey.UsualCells}, nil // each batch stores the document again
 	s := &storer{run: r, entries: map[int]entry{}}
 	if s.piece, err = readPiece(ctx, r.db, r.imp.ID, r.imp.Position); err != nil {
 		return err
 	}
 	if s.verdicts, err = readPlan(ctx, r.db, r.imp, s.piece); err != nil {
+		return err
+	}
+	if err := s.noticeChanges(ctx); err != nil {
 		return err
 	}
 	isLeft := func(row csvfile.Row) bool {
@@ -51,13 +54,31 @@ func (r run) storePiece(ctx context.Context) (err error) {
 		return err
 	}
 	for _, e := range entries {
-		s.entries[e.Number] = e
+		s.entries[e.Number] = e.withoutLinks(s.verdicts[e.Number].Untouched)
 	}
 	after := Done
 	if r.imp.HasLinks {
 		after = Linking
 	}
 	return r.inBatches(ctx, s.piece.end(), after, s.storeNext)
+}
+
+// noticeChanges turns a row that equalled the one with its key into an update if that has changed. The update is then refused and listed.
+func (s *storer) noticeChanges(ctx context.Context) error {
+	var ids []string
+	for _, v := range s.verdicts {
+		if v.Action == Pass && v.ID != "" {
+			ids = append(ids, v.ID)
+		}
+	}
+	versions, err := s.into.ReadVersions(ctx, s.db, ids)
+	for number, v := range s.verdicts {
+		if v.Action == Pass && v.ID != "" && versions[v.ID] != v.Version {
+			v.Action = Update
+			s.verdicts[number] = v
+		}
+	}
+	return err
 }
 
 // storeNext stores a group of new rows, or else one row.
@@ -131,7 +152,7 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 
 // noteStored gets the earlier values of an updated row, and nil for an added one.
 func (s *storer) noteStored(b *batch, number int, id string, before rows.Values) {
-	w := written{Row: number, Written: rows.Written{ID: id, Before: before, Was: s.verdicts[number].Version}}
+	w := written{Row: number, Written: rows.Written{ID: id, Before: before}}
 	if before == nil {
 		b.next.Stored++
 		w.Cells = s.keyOf(s.entries[number]).cells()

@@ -22,7 +22,7 @@ var (
 	textChooseField    = texts.New("Choose one of the fields.")
 	textFieldIsTaken   = texts.New("Another column has this field.")
 	textChanged        = texts.New("This import was changed in another window. Look at it again.")
-	textBeingStored    = texts.New("Another import is storing this file right now. Wait until it has ended.")
+	textBeingStored    = texts.New("Another import is storing rows in this list right now. Wait until it has ended.")
 	textReadAsKeys     = texts.New("The cells are read as the keys of records that are already stored.")
 	textSameHead       = texts.New("Another column has the same head.")
 	textOnlyExported   = texts.New("This column of the export cannot be imported.")
@@ -56,7 +56,7 @@ var (
 
 	textStoredRows      = texts.New("Rows that the list already has")
 	textSkipEqual       = texts.New("Skip equal rows")
-	textSkipEqualDetail = texts.New("No stored record is changed")
+	textSkipEqualDetail = texts.New("Other rows are added")
 	textAddAll          = texts.New("Add all rows")
 	textAddAllDetail    = texts.New("Equal ones are stored a second time")
 	textUpdateBy        = texts.New("Update records with the same “{label}”")

@@ -33,18 +33,19 @@ type written struct {
 
 // addVersions reads the rows of a batch back, because the database and a function for writes can store other values than they got.
 func (r run) addVersions(ctx context.Context, b *batch) error {
-	if !r.imp.MayUndo {
-		return nil
-	}
-	ids := make([]string, len(b.written))
+	versions, err := r.into.ReadVersions(ctx, b.tx, idsOf(b.written))
 	for i, w := range b.written {
-		ids[i] = w.ID
-	}
-	versions, err := r.into.ReadVersions(ctx, b.tx, ids)
-	for i, id := range ids {
-		b.written[i].Version = versions[id]
+		b.written[i].Version = versions[w.ID]
 	}
 	return err
+}
+
+func idsOf(entries []written) []string {
+	ids := make([]string, len(entries))
+	for i, w := range entries {
+		ids[i] = w.ID
+	}
+	return ids
 }
 
 // undoPart takes back the rows of the next part of the list, and lists those that it keeps.
@@ -54,13 +55,10 @@ func (r run) undoPart(ctx context.Context) error {
 			return err
 		}
 	}
-	list := writtenList
-	if r.imp.HasLinks {
-		if list = orderedList; !r.imp.IsOrdered {
-			return r.orderWritten(ctx)
-		}
+	if r.imp.HasLinks && r.imp.Pass == 0 {
+		return r.orderWritten(ctx)
 	}
-	part, err := readFrom[written](ctx, r.db, r.imp.ID, list, r.imp.Position)
+	part, err := readFrom[written](ctx, r.db, r.imp.ID, writtenList(r.imp.Pass), r.imp.Position)
 	if err != nil {
 		return err
 	}
@@ -102,7 +100,7 @@ func (r run) takeBack(ctx context.Context, b *batch, group []written) error {
 			if row, ok := visible[w.ID]; ok {
 				title = r.into.TitleOf(row)
 			}
-			b.kept = append(b.kept, csvfile.Row{Number: w.Row, Cells: []string{title, reason}})
+			b.kept, b.rest = append(b.kept, csvfile.Row{Number: w.Row, Cells: []string{title, reason}}), append(b.rest, w)
 		}
 	}
 	return err
@@ -110,12 +108,12 @@ func (r run) takeBack(ctx context.Context, b *batch, group []written) error {
 
 // orderWritten copies the list, so that each row has one entry, which comes before those of the rows to which it refers. A repeat starts again.
 func (r run) orderWritten(ctx context.Context) error {
-	if err := r.deleteAll(ctx, r.imp, orderedList.content()); err != nil {
+	if err := r.deleteAll(ctx, r.imp, writtenList(1).content()); err != nil {
 		return err
 	}
 	var all []written
 	indexOf := map[string]int{}
-	err := eachPart(ctx, r.db, r.imp.ID, writtenList, func(part []written) error {
+	err := eachPart(ctx, r.db, r.imp.ID, writtenList(0), func(part []written) error {
 		for _, w := range part {
 			if i, isKnown := indexOf[w.ID]; w.RefersTo == nil {
 				indexOf[w.ID], all = len(all), append(all, w)
@@ -134,14 +132,14 @@ func (r run) orderWritten(ctx context.Context) error {
 	for next.Written = 0; next.Written < len(ordered); {
 		part := firstGroup(ordered[next.Written:], pieceRows)
 		err := r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
-			return saveJSON(ctx, tx, r.imp.ID, orderedList, next.Written, part, len(part))
+			return saveJSON(ctx, tx, r.imp.ID, writtenList(1), next.Written, part, len(part))
 		})
 		if err != nil {
 			return err
 		}
 		next.Written += len(part)
 	}
-	if next.IsOrdered = true; next.Written == 0 {
+	if next.Pass = 1; next.Written == 0 {
 		next = next.in(Undone)
 	}
 	return r.moveTo(ctx, next)

@@ -9,18 +9,33 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// matchStoredRows turns each entry whose key a visible row has into an update of that row.
-func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
-	values, err := r.uniqueValues(ctx, findings)
-	if err != nil {
-		return err
+// targetsOf returns the id of the stored row that each finding may update, or "". That is the row with its key, or one that an earlier
+// import has stored without its reference.
+func (r run) targetsOf(ctx context.Context, findings []finding) (ids []string, err error) {
+	ids = make([]string, len(findings))
+	if r.keyField == "" {
+		for i, f := range findings {
+			if r.imp.MayUpdate {
+				ids[i] = f.unlinked
+			}
+		}
+		return ids, nil
 	}
-	var ids []string
-	values = slices.DeleteFunc(values, func(v rows.UniqueValue) bool {
-		return !v.IsTaken || !v.IsKey || v.Field != r.keyField || r.refusalOfRow(findings[v.Row].Row) != ""
-	})
+	values, err := r.uniqueValues(ctx, findings)
 	for _, v := range values {
-		ids = append(ids, v.Holder)
+		if v.IsTaken && v.IsKey && v.Field == r.keyField && r.refusalOfRow(findings[v.Row].Row) == "" {
+			ids[v.Row] = v.Holder
+		}
+	}
+	return ids, err
+}
+
+// matchStoredRows turns each finding with a visible target into an update of that row.
+func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
+	targets, err := r.targetsOf(ctx, findings)
+	ids := slices.DeleteFunc(slices.Clone(targets), func(id string) bool { return id == "" })
+	if err != nil || len(ids) == 0 {
+		return err
 	}
 	tx, err := r.db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 	if err != nil {
@@ -32,28 +47,40 @@ func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
 		return err
 	}
 	stored, err := r.into.ReadStored(ctx, tx, ids)
-	for _, v := range values {
-		if row, isVisible := stored[v.Holder]; isVisible && findings[v.Row].ID == "" && err == nil {
-			findings[v.Row].verdict = verdict{Action: Update, ID: v.Holder, Version: versions[v.Holder]}
-			err = r.planUpdate(ctx, tx, &findings[v.Row], row)
+	for i, id := range targets {
+		if row, isVisible := stored[id]; isVisible && err == nil {
+			findings[i].verdict = verdict{Action: Update, ID: id, Version: versions[id]}
+			err = r.planUpdate(ctx, tx, &findings[i], row)
 		}
 	}
 	return err
 }
 
-// planUpdate replaces the entry's row by the stored one with the file's columns, and lists the values that differ.
-func (r run) planUpdate(ctx context.Context, tx *sql.Tx, f *finding, stored rows.ImportedRow) error {
-	for _, field := range r.references() {
-		if label := r.labelIn(f.Row, field); label != "" && f.HasProblem(field.Name) {
-			before, err := r.into.DisplayStored(ctx, tx, stored, field.Name)
-			if err != nil {
-				return err
-			}
-			if caseless(before) == caseless(label) {
-				f.Untouched = append(f.Untouched, field.Name)
+// untouched returns the fields that an update leaves. With a key, those are the references whose cell has the stored label, which may name
+// several rows. Without one, it only fills the empty references to the own table.
+func (r run) untouched(ctx context.Context, tx *sql.Tx, e entry, stored rows.ImportedRow) (fields []string, err error) {
+	for _, name := range r.mapped() {
+		f, _ := findField(r.fields, name)
+		var before string
+		if f.RefersToOwnTable || f.IsReference && e.HasProblem(name) {
+			if before, err = r.into.DisplayStored(ctx, tx, stored, name); err != nil {
+				return nil, err
 			}
 		}
+		hasStoredLabel := before != "" && caseless(before) == caseless(r.labelIn(e.Row, f))
+		if r.keyField == "" && (!f.RefersToOwnTable || before != "") || hasStoredLabel && e.HasProblem(name) {
+			fields = append(fields, name)
+		}
 	}
+	return fields, nil
+}
+
+// planUpdate replaces the entry's row by the stored one with the file's columns, and lists the values that differ.
+func (r run) planUpdate(ctx context.Context, tx *sql.Tx, f *finding, stored rows.ImportedRow) (err error) {
+	if f.Untouched, err = r.untouched(ctx, tx, f.entry, stored); err != nil {
+		return err
+	}
+	f.entry = f.withoutLinks(f.Untouched)
 	merged, changed := r.into.Merge(stored, f.ImportedRow, r.updated(f.entry, f.verdict))
 	f.Linked = map[string]string{}
 	for _, field := range f.linked() {

@@ -24,7 +24,7 @@ const MaxRows = 500_000
 const maxOpen = 10
 
 // maxOddLines limits the lines that a question shows.
-const maxOddLines = 6
+const maxOddLines = 300
 
 // Upload copies a file into the database, matches its columns, and starts the check unless the user has to answer first. imp has the
 // Ref without an ID, the list, the presets, and the name and digest of the file. The error is a *csvfile.Refusal if the file is at fault.

@@ -51,7 +51,7 @@ var germanOfFileGuesses = map[string]string{
 
 	"Rows that the list already has":         "Zeilen, die die Liste schon enthält",
 	"Skip equal rows":                        "Gleiche Zeilen überspringen",
-	"No stored record is changed":            "Kein gespeicherter Eintrag wird geändert",
+	"Other rows are added":                   "Andere Zeilen werden hinzugefügt",
 	"Add all rows":                           "Alle Zeilen hinzufügen",
 	"Equal ones are stored a second time":    "Gleiche werden ein zweites Mal gespeichert",
 	"Update records with the same “{label}”": "Einträge mit demselben Wert in „{label}“ aktualisieren",

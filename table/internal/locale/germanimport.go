@@ -127,18 +127,20 @@ var germanOfPages = map[string]string{
 	"Skipped because the list had it: 1 row.":                       "Übersprungen, weil schon in der Liste: 1 Zeile.",
 	"Skipped because the list had them: {count} rows.":              "Übersprungen, weil schon in der Liste: {count} Zeilen.",
 
-	"Import 1 row":                "1 Zeile importieren",
-	"Import {count} rows":         "{count} Zeilen importieren",
-	"Refresh":                     "Aktualisieren",
-	"Back to {list}":              "Zurück zur Liste „{list}“",
-	"Import another file":         "Weitere Datei importieren",
-	"Cancel the import":           "Import abbrechen",
-	"See the errors":              "Fehler ansehen",
-	"Undo this import?":           "Diesen Import rückgängig machen?",
-	"Download the earlier values": "Frühere Werte herunterladen",
+	"Import 1 row":        "1 Zeile importieren",
+	"Import {count} rows": "{count} Zeilen importieren",
+	"Refresh":             "Aktualisieren",
+	"Back to {list}":      "Zurück zur Liste „{list}“",
+	"Import another file": "Weitere Datei importieren",
+	"Cancel the import":   "Import abbrechen",
+	"See the errors":      "Fehler ansehen",
+	"This file has {limit} or more lines that look like totals. Remove them, or divide it.": "" +
+		"Diese Datei hat {limit} oder mehr Zeilen, die wie Summen aussehen. Entfernen Sie sie, oder teilen Sie die Datei auf.",
+	"Undo this import?":                                "Diesen Import rückgängig machen?",
+	"Download the earlier values":                      "Frühere Werte herunterladen",
 	"This value of a stored record cannot be changed.": "Dieser Wert eines gespeicherten Eintrags lässt sich nicht ändern.",
-	"Another import is storing this file right now. Wait until it has ended.": "" +
-		"Ein anderer Import speichert diese Datei gerade. Warten Sie, bis er beendet ist.",
+	"Another import is storing rows in this list right now. Wait until it has ended.": "" +
+		"Ein anderer Import speichert gerade Zeilen in dieser Liste. Warten Sie, bis er beendet ist.",
 	"See the changes": "Änderungen ansehen",
 	"Check again":     "Erneut prüfen",
 

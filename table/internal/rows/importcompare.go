@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"database/sql"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -100,15 +101,30 @@ func (im *Importer) ReadStored(ctx context.Context, db statement.Querier, ids []
 	return found, nil
 }
 
+// CountColumns returns the number of columns that the table has now.
+func (im *Importer) CountColumns(ctx context.Context, db statement.Querier) (int, error) {
+	result, err := db.QueryContext(ctx, "SELECT * FROM "+statement.Quote(im.rows.def.Name)+" WHERE FALSE")
+	if err != nil {
+		return 0, err
+	}
+	names, err := result.Columns()
+	return len(names), errors.Join(err, result.Err(), result.Close())
+}
+
+// ReusesIDs reports whether a new row can get the id of a deleted one.
+func (im *Importer) ReusesIDs() bool {
+	return im.rows.isExisting()
+}
+
 // ReadVersions returns the version of each row with one of the ids, also if the user does not see it. A version changes with each column,
-// also with one that the struct lacks. It leaves out empty values, so that it survives a migration which adds a column.
+// also with one that the struct lacks. A column after the KnownColumns counts once it is not empty, so a migration can add one.
 func (im *Importer) ReadVersions(ctx context.Context, db statement.Querier, ids []string) (map[string]string, error) {
 	r, versions := im.rows.unnarrowed(), map[string]string{}
 	for some := range slices.Chunk(ids, idsPerRead) {
 		q := r.among(some...)
 		q.Select, q.From = "CAST("+q.ID+" AS text), "+r.def.Alias+".*", r.aliased()
 		err := q.Each(ctx, db, "", func(result *sql.Rows) error {
-			key, version, err := scanVersion(result)
+			key, version, err := scanVersion(result, im.KnownColumns)
 			versions[r.keyType().IDOf(key)] = version
 			return err
 		})
@@ -119,7 +135,7 @@ func (im *Importer) ReadVersions(ctx context.Context, db statement.Querier, ids 
 	return versions, nil
 }
 
-func scanVersion(result *sql.Rows) (key, version string, err error) {
+func scanVersion(result *sql.Rows, known int) (key, version string, err error) {
 	names, err := result.Columns()
 	if err != nil {
 		return "", "", err
@@ -134,7 +150,7 @@ func scanVersion(result *sql.Rows) (key, version string, err error) {
 		if at, isTime := value.(time.Time); isTime {
 			value = at.UTC().Format(time.RFC3339Nano)
 		}
-		if value != nil && !reflect.ValueOf(value).IsZero() {
+		if value != nil && (i <= known || !reflect.ValueOf(value).IsZero()) {
 			content = fmt.Append(content, names[i], "\x00", value, "\x00")
 		}
 	}

@@ -23,13 +23,15 @@ type Importer struct {
 	Locale  *locale.Locale
 	Dialect *csvfile.Dialect
 
+	KnownColumns int // the result of CountColumns before the first version was read
+
 	rows   *Rows
 	decode Decode
 }
 
 // Importer returns these rows for an import.
 func (r *Rows) Importer(decode Decode) *Importer {
-	return &Importer{r.locale, r.dialect, r, decode}
+	return &Importer{Locale: r.locale, Dialect: r.dialect, rows: r, decode: decode}
 }
 
 // ImportedRow is a result of Importer.Decode.

@@ -22,7 +22,6 @@ type Written struct {
 	ID      string `json:"id"`
 	Version string `json:"version"`          // that the import has left
 	Before  Values `json:"before,omitempty"` // is empty for an added row
-	Was     string `json:"was,omitempty"`    // the version of an updated row before the import
 }
 
 // CanRevert reports whether TakeBack restores updated rows. An existing table can hold values that no field can.
@@ -31,7 +30,7 @@ func (im *Importer) CanRevert() bool {
 }
 
 // TakeBack restores the rows that an import has updated, and then deletes those that it has added. It returns their number, and why it
-// has kept a row, by its id. A row that is gone, or is as it was before the import, needs nothing.
+// has kept a row, by its id. A row that is gone needs nothing.
 func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written) (count int, kept map[string]string, err error) {
 	r, ids := im.rows, make([]string, len(written))
 	for i, w := range written {
@@ -52,7 +51,7 @@ func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written)
 	var added []string
 	for _, w := range written {
 		switch version, exists := versions[w.ID]; {
-		case !exists, version == w.Was:
+		case !exists:
 			count--
 		case !slices.Contains(visible, w.ID):
 			kept[w.ID] = im.Locale.Say(textKeptHidden)
