@@ -59,7 +59,7 @@ func TestPreviewHasTheFirstAndTheLastRowsAsTheyWillBeStored(t *testing.T) {
 			return fmt.Sprintf("%d|New row|Item %d|$1234.50|10|Active|Mar 24, 2027, 09:05|Tea\n", n+3, n)
 		}
 		want(t, "preview", cellsOf(page, "#import-preview"),
-			item(0)+item(1)+item(2)+item(3)+item(4)+"⋮\n"+item(298)+item(299)+"303|Has errors|Last|much|10|Draft||\n304|Left out|Ergebnis · 3010")
+			item(0)+item(1)+item(2)+item(3)+item(4)+"|⋮\n"+item(298)+item(299)+"303|Has errors|Last|much|10|Draft||\n304|Left out: Ergebnis · 3010")
 		values := page.Form("#import form").Values()
 		want(t, "guesses", fmt.Sprint(values["encoding"], values["separator"], values["head"], values["last"]), "[UTF-8] [semicolon] [2] [303]")
 		wantPart(t, "notation", page.Text("#import-columns"), "A comma begins the decimals")
@@ -87,6 +87,7 @@ func TestTotalsAreFoundBySumsAndShapeInAnyLanguage(t *testing.T) {
 	s.wantQuestion("A,Town,D\nTea,,10\nJam,Bern,20\nOil,Oslo,5\nClosing balance,,1234", stored, "last=4")
 	s.wantQuestion("A,D\nTea,3.33\nJam,3.33\nOil,3.33\nAll,10.00", "Tea,,,3.33\nJam,,,3.33\nOil,,,3.33", "last=4")
 	s.wantQuestion(records+"\n"+numberedCSV("Name,Town,Sum", "Other,Rome,NN", 12), stored, "last=4")
+	s.wantSamples("A,Code\nTea,ART-001\nJam,ART-002\nOil,ART-003", "Tea\nJam\nOil")
 	s.wantSamples(records+"Total,Paris,12", stored+"\nTotal,,,12.00")
 }
 
@@ -143,6 +144,7 @@ func TestHeadIsAskedUnlessTheFileProvesIt(t *testing.T) {
 	s.wantQuestion("Shop,Rome\nA,B\nTea,1", "Tea,1", "head=2")
 	s.wantQuestion("Tea,12\nMilk,3", "Tea,12\nMilk,3", "head=none", "columns.0.field=a", "columns.1.field=b")
 	s.wantQuestion("Ann,B\nBo,x", "Ann\nBo", "head=none", "columns.0.field=a", "columns.1.field=")
+	s.wantSamples("Prices\nValid from,2027-01-01\nA,Town,B,Phone,Fax\nTea,Rome,1,2,3", "Tea,1")
 	s.wantSamples("A\nTea", "A\nTea", "head=none")
 	s.wantSamples("A;\nTea;1", `"Tea;1"`, "separator=none")
 	s.wantSamples("A,Town,Phone,Fax\nTea,Rome,1,2\nJam,Bern\nOil,Oslo,,", "Tea\nJam\nOil", "short=keep", "last?=4", "omit?=-")

@@ -102,6 +102,7 @@ func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
 		s.finishImport(s.ada, page).Form("#import form").Fill("columns.4.dates", "month").Press("#import-confirm")
 		page = s.finishImport(s.ada, page)
 		want(t, "rows after a confirmation with changes", s.count("items"), 0)
+		wantPart(t, "notice", page.Text(".warning"), "Nothing is imported yet.")
 		page.Form("#import form").Press("#import-confirm")
 		s.runImport(page)
 		want(t, "rows", exportOf(s.database, s.items), bom+"Name,Price,Stock,Status,Notes,Released,Category\r\n"+

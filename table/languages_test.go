@@ -176,7 +176,7 @@ func inCyrillic(_, text string) string {
 func TestEachWordOfAnImportAndAnExportPassesTranslate(t *testing.T) {
 	withShop(t, func(t *testing.T, shop shop) {
 		s := defineShop(shop.database, &table.Locale{Language: "de-DE", Translate: inCyrillic}).serve(t, idle)
-		wantNoWords(t, s.tourImport(), func(word string) bool { return !slices.Contains([]string{"MB", "Mar", "Apr"}, word) })
+		wantNoWords(t, s.tourImport(), func(word string) bool { return !slices.Contains([]string{"MB", "UTC", "Mar", "Apr"}, word) })
 	})
 }
 

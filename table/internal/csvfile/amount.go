@@ -56,7 +56,7 @@ func amountOf(cell string) (a amount, isNumber bool) {
 	return a, true
 }
 
-// isName reports whether the text before a number makes it a name, such as Q3 or "Room 3". A currency such as USD, R$ or Fr. does not.
+// isName reports whether the text before a number makes it a name, such as Q3, ART-003 or "Room 3". A currency such as USD, R$ or Fr. does not.
 func isName(before string) bool {
 	letters := strings.TrimFunc(before, func(r rune) bool { return !unicode.IsLetter(r) })
 	count := utf8.RuneCountInString(letters)
@@ -64,7 +64,8 @@ func isName(before string) bool {
 	hasOthers := strings.ContainsFunc(before, func(r rune) bool {
 		return !unicode.In(r, unicode.L, unicode.Sc, unicode.Z) && !strings.ContainsRune(".+-−(", r)
 	})
-	return hasOthers || count > 0 && !isCode && (count > 2 || strings.HasSuffix(before, letters))
+	touchesNumber := strings.HasSuffix(strings.TrimSuffix(before, "-"), letters)
+	return hasOthers || count > 0 && (touchesNumber || count > 2 && !isCode)
 }
 
 // tolerance returns by how much an amount can differ from the sum of some cells, if a spreadsheet shows them rounded.

@@ -123,7 +123,7 @@ func (r reading) provesHead(expected Heads) bool {
 		return false
 	}
 	for _, title := range r.rows[:r.named] {
-		if 2*filled(title.Cells) > filled(head.Cells) || 2*r.known <= filled(head.Cells) {
+		if 2*filled(title.Cells) > filled(head.Cells) || r.known == 1 && !hasOnlyNames {
 			return false
 		}
 	}

@@ -2,6 +2,7 @@ package csvimport
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -46,11 +47,12 @@ func readPlan(ctx context.Context, db statement.Querier, imp Import, p piece) (p
 type finding struct {
 	entry
 	verdict
-	key      rowKey
-	isEqual  bool
-	unlinked string           // see equalRow
-	listed   []actors.Problem // its problems, without those that an earlier row lists
-	changes  []csvfile.Row
+	key         rowKey
+	isEqual     bool
+	isUpdatable bool
+	unlinked    string           // see equalRow
+	listed      []actors.Problem // its problems, without those that an earlier row lists
+	changes     []csvfile.Row
 }
 
 // checkPiece decides what happens to each row of the next piece. It writes nothing to the rows' own table.
@@ -134,6 +136,9 @@ func (r run) count(b *batch, f finding) verdict {
 	if f.isEqual && (len(f.Problems) == 0 || r.imp.AddsEqual()) {
 		b.next.Equal++
 	}
+	if f.isUpdatable {
+		b.next.Updatable++
+	}
 	switch {
 	case len(f.Problems) > 0:
 		r.skip(b, f.entry, f.listed)
@@ -185,6 +190,7 @@ func (r run) checkUniqueValues(ctx context.Context, findings []finding) (claimed
 		for _, v := range byRow[i] {
 			if earlier := seen[digestOf("unique", v.Entry)]; v.IsTaken && (f.ID == "" || v.Holder != f.ID) {
 				f.refuse(v.Field, r.say(rows.TextTaken))
+				f.isUpdatable = f.isUpdatable || r.keyField == "" && slices.Contains(r.imp.KeyFields, v.Field) && slices.Contains(r.imp.Fields, v.Field)
 			} else if earlier != nil && (!v.IsTaken || v.Field == r.keyField) {
 				f.refuse(v.Field, r.say(textTakenInFile, "{line}", earlier[0]))
 			}

@@ -80,10 +80,11 @@ type Import struct {
 	State   State `json:"state"`
 	Cause   Cause `json:"cause,omitempty"`
 
-	List    string   `json:"list"` // the path of the list from which the user came
-	Name    string   `json:"name"` // of the file
-	Digest  string   `json:"digest"`
-	Presets []Preset `json:"presets"`
+	List     string    `json:"list"` // the path of the list from which the user came
+	Name     string    `json:"name"` // of the file
+	Uploaded time.Time `json:"uploaded,omitzero"`
+	Digest   string    `json:"digest"`
+	Presets  []Preset  `json:"presets"`
 	Layout
 	Settings
 	Target
@@ -119,15 +120,16 @@ type Target struct {
 type Counts struct {
 	Position int `json:"position"` // the number of rows that the current state has passed
 
-	New      int  `json:"new"`
-	Changed  int  `json:"changed"`
-	Equal    int  `json:"equal"`
-	Changes  int  `json:"changes"`   // the values that the changed rows replace
-	Skipped  int  `json:"skipped"`   // rows with a problem
-	Problems int  `json:"problems"`  // a row can have several, and several rows can share one
-	HasLinks bool `json:"has_links"` // rows refer to other rows of the file
+	New       int  `json:"new"`
+	Changed   int  `json:"changed"`
+	Equal     int  `json:"equal"`
+	Changes   int  `json:"changes"`   // the values that the changed rows replace
+	Skipped   int  `json:"skipped"`   // rows with a problem
+	Updatable int  `json:"updatable"` // skipped rows whose key a stored row has
+	Problems  int  `json:"problems"`  // a row can have several, and several rows can share one
+	HasLinks  bool `json:"has_links"` // rows refer to other rows of the file
 
-	IsRepeated bool `json:"is_repeated"` // the check runs again, because the list had changed at the confirmation
+	Repeats Repeat `json:"repeats,omitempty"`
 
 	Stored  int `json:"stored"` // rows that were added
 	Updated int `json:"updated"`
@@ -139,6 +141,15 @@ type Counts struct {
 	TakenBack int `json:"taken_back"`
 	Kept      int `json:"kept"` // rows that an undo has left as they are
 }
+
+// Repeat says why a file is checked again although the user chose to import it. It is stored, so do not change its values.
+type Repeat string
+
+// The reasons.
+const (
+	OtherAnswers Repeat = "answers" // the user has changed a control
+	OtherRows    Repeat = "rows"    // other rows are equal than at the check
+)
 
 // End returns the position at which the current state ends.
 func (imp Import) End() int {

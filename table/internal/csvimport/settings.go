@@ -48,6 +48,9 @@ func (imp Import) Lacks(into *rows.Importer, controls Controls) []string {
 			lacks = append(lacks, into.Locale.Say(textChooseColumn, "{label}", f.Label))
 		}
 	}
+	if lacks != nil && slices.ContainsFunc(controls.Stored.Options, func(o Option) bool { return strings.HasPrefix(o.Value, updateBy) }) {
+		lacks = append(lacks, into.Locale.Say(textUpdateNeedsLess))
+	}
 	if lacks == nil && strings.Join(imp.Fields, "") == "" {
 		lacks = append(lacks, into.Locale.Say(textChooseAnyField))
 	}
@@ -114,43 +117,46 @@ func (d Decision) values() map[string]string {
 }
 
 // Decide cancels an import, starts it, checks it again or takes it back, in the transaction of a form whose rule has allowed that. It starts
-// an import only with the settings of the check that the user has seen. It reports whether it checks again although the user chose to import.
-func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, ref Ref, d Decision) (checksAgain bool, err error) {
+// an import only with the settings of the check that the user has seen.
+func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, ref Ref, d Decision) error {
 	imp, err := lock(ctx, tx, ref)
 	isUndone := imp.State == Undoing || imp.State == Undone
 	switch {
 	case err != nil:
-		return false, err
+		return err
 	case d.Choice == "undo" && imp.CanUndo():
 		if imp.State == Undone && imp.Cause == "" { // an undo that has stopped continues at its position
 			imp.Pass, imp.Written, imp.Kept = imp.Pass+1, imp.Kept, 0
 		}
 		imp.State, imp.Cause = Undoing, ""
-		return false, e.advance(ctx, tx, imp)
+		return e.advance(ctx, tx, imp)
 	case d.Choice == "cancel" && !isUndone && (imp.State.IsWaiting() || imp.State.IsRunning()):
-		return false, e.advance(ctx, tx, imp.in(Cancelled))
+		return e.advance(ctx, tx, imp.in(Cancelled))
 	case d.Choice == "cancel", d.Choice == "undo" && isUndone, d.Choice == "import" && slices.Contains([]State{Storing, Linking, Done}, imp.State):
-		return false, nil // a second click
+		return nil // a second click
 	case !imp.State.IsWaiting() || d.Step != imp.Step || d.Choice == "undo":
-		return false, actors.Reject("changed", into.Locale.Say(textChanged))
+		return actors.Reject("changed", into.Locale.Say(textChanged))
 	}
 	settings, err := d.settings(imp, into)
 	if err != nil {
-		return false, err
+		return err
 	}
 	isUnchanged := slices.Equal(settings.Fields, imp.Fields) && maps.Equal(settings.Answers, imp.Answers)
 	if isUnchanged && d.Choice == "import" && imp.State == Checked {
-		return false, e.start(ctx, tx, into, imp)
+		return e.start(ctx, tx, into, imp)
 	}
 	changesRows := settings.changesRows(imp.Settings)
 	imp.Settings, imp.Counts = settings, Counts{}
 	if open := imp.unanswered(into); isUnchanged && len(open) > 0 {
-		return false, actors.Reject("incomplete", strings.Join(open, " "))
+		return actors.Reject("incomplete", strings.Join(open, " "))
 	}
 	if imp.State = imp.firstState(into); changesRows {
 		imp.State = Reading
 	}
-	return d.Choice == "import", e.advance(ctx, tx, imp)
+	if d.Choice == "import" {
+		imp.Repeats = OtherAnswers
+	}
+	return e.advance(ctx, tx, imp)
 }
 
 // start refuses while another import stores rows in the list, because those that are still to come would not be found equal.

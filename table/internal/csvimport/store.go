@@ -1,6 +1,7 @@
 package csvimport
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -31,7 +32,7 @@ func (r run) storePiece(ctx context.Context) (err error) {
 		if isSame, err := r.hasSameEqualRows(ctx); err != nil {
 			return err
 		} else if !isSame {
-			r.imp.Counts = Counts{IsRepeated: true}
+			r.imp.Counts = Counts{Repeats: OtherRows}
 			return r.moveTo(ctx, r.imp.in(Preparing))
 		}
 	}
@@ -140,6 +141,9 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 		refused = e.Problems
 	default:
 		v.ID, refused, err = s.into.Insert(ctx, b.tx, e.ImportedRow)
+	}
+	for i, p := range refused {
+		refused[i].Field = cmp.Or(p.Field, s.keyField) // its cell names the record
 	}
 	if len(refused) > 0 {
 		s.skip(b, e, refused)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
@@ -37,7 +38,7 @@ func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, co
 	if err != nil {
 		return "", err
 	}
-	imp.ID, imp.State = rand.Text(), Uploading
+	imp.ID, imp.State, imp.Uploaded = rand.Text(), Uploading, time.Now().UTC()
 	if err := e.write(ctx, func(ctx context.Context, tx *sql.Tx) error { return insert(ctx, tx, imp) }); err != nil {
 		return "", err
 	}

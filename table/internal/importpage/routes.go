@@ -84,11 +84,10 @@ func (p *Pages) Routes(list string) map[string]http.Handler {
 	one := start + "/{csvImport}"
 	toImport := web.Result(func(r *http.Request, id string) string { return r.URL.EscapedPath() + "/" + id })
 	return map[string]http.Handler{
-		"GET " + start:  p.Live.Page(p.showUpload),
-		"POST " + start: p.provide(web.Handle(p.Live, uploadForm, p.upload, web.Answer{NextFrom: toImport, Again: p.showUpload})),
-		"GET " + one:    p.Live.Page(p.showImport),
-		"POST " + one: p.provide(web.Write(p.Live, decisionForm, p.decide,
-			web.Answer{Stay: true, Again: p.showImport, FlashFrom: web.Result(p.flashOfDecision)})),
+		"GET " + start:                p.Live.Page(p.showUpload),
+		"POST " + start:               p.provide(web.Handle(p.Live, uploadForm, p.upload, web.Answer{NextFrom: toImport, Again: p.showUpload})),
+		"GET " + one:                  p.Live.Page(p.showImport),
+		"POST " + one:                 p.provide(web.WriteCommand(p.Live, decisionForm, p.decide, web.Answer{Stay: true, Again: p.showImport})),
 		"GET " + one + "/errors.csv":  p.download("errors.csv", p.Engine.WriteProblems),
 		"GET " + one + "/skipped.csv": p.download("skipped.csv", p.Engine.WriteSkipped),
 		"GET " + one + "/changes.csv": p.download("changes.csv", p.Engine.WriteChanges),
@@ -220,17 +219,9 @@ func (p *Pages) explainMissing(ref csvimport.Ref, err error) error {
 	return err
 }
 
-func (p *Pages) decide(r *http.Request, tx *sql.Tx, d csvimport.Decision) (checksAgain bool, err error) {
+func (p *Pages) decide(r *http.Request, tx *sql.Tx, d csvimport.Decision) error {
 	ref := p.refOf(r)
-	checksAgain, err = p.Engine.Decide(r.Context(), tx, p.Rows(ref.Scope), ref, d)
-	return checksAgain, p.explainMissing(ref, err)
-}
-
-func (p *Pages) flashOfDecision(r *http.Request, checksAgain bool) string {
-	if checksAgain {
-		return p.wordingIn(p.ScopeOf(r)).Say(textChecksAgain)
-	}
-	return ""
+	return p.explainMissing(ref, p.Engine.Decide(r.Context(), tx, p.Rows(ref.Scope), ref, d))
 }
 
 func (p *Pages) download(name string, write func(context.Context, io.Writer, *rows.Importer, csvimport.Import) error) http.Handler {

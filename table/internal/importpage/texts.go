@@ -55,7 +55,6 @@ var (
 	textNothing  = texts.New("Nothing was imported.")
 	textPartly   = texts.New("The rows up to line {line} were imported, except those with errors. They stay in the list.")
 	textUnlinked = texts.New("They may lack their references to other rows of the file.")
-	textRepeated = texts.New("Nothing is imported yet. The list has changed since the check, so the file was checked again.")
 
 	textCounts          = texts.New("New: {new}. Changed: {changed}. Equal: {equal}. With errors: {wrong}.")
 	textWillPass        = locale.NewPlural("1 row equals a stored one, and will be skipped.", "{count} rows equal stored ones, and will be skipped.")
@@ -70,6 +69,14 @@ var (
 	textUndoStopped = texts.New("The undo has stopped before its end.")
 	textKept        = locale.NewPlural("1 row stays as it is. The reason is below.", "{count} rows stay as they are. The reasons are below.")
 
+	textToColumns = texts.New("Go to the columns")
+	textUpdatable = locale.NewPlural("1 row has the unique value of a stored record. To change that record, choose an update below.",
+		"{count} rows have the unique values of stored records. To change those records, choose an update below.")
+
+	textRepeats = map[csvimport.Repeat]string{
+		csvimport.OtherAnswers: texts.New("Nothing is imported yet. After your changes, the file was checked again."),
+		csvimport.OtherRows:    texts.New("Nothing is imported yet. The list has changed since the check, so the file was checked again."),
+	}
 	textCauses = map[csvimport.Cause]string{
 		csvimport.Refused: texts.New("You had no right to this list while the import ran."),
 		csvimport.Failed:  texts.New("The server has failed repeatedly."),
@@ -86,20 +93,20 @@ var (
 	textCancel        = texts.New("Cancel the import")
 	textUndo          = texts.New("Undo the import")
 	textCheckAgain    = texts.New("Check again")
-	textAskUndo       = texts.New("Undo this import?")
+	textAskUndo       = texts.New("Undo the import of “{name}”?")
 	textEarlierValues = texts.New("Download the earlier values")
 	textSeeChanges    = texts.New("See the changes")
 	textSeeErrors     = texts.New("See the errors")
-	textChecksAgain   = texts.New("Nothing is imported yet. After your changes, the file is checked again.")
 	textNoImport      = texts.New("This import does not exist, or has expired.")
 )
 
 // These are about its preview and its columns.
 var (
 	textPreview  = texts.New("As they will be stored")
+	textGuessed  = texts.New("As they are read before your answers")
 	textRowCount = locale.NewPlural("1 row", "{count} rows")
 	textResult   = texts.New("Result")
-	textNotTaken = texts.New("Left out")
+	textNotTaken = texts.New("Left out: {text}")
 	textFormat   = texts.New("How the file is read")
 	textFieldFor = texts.New("Field for {column}")
 	textOfColumn = texts.New("{column}: {label}")

@@ -104,16 +104,31 @@ func (w wording) details(imp csvimport.Import, controls csvimport.Controls) (p p
 }
 
 func (w wording) detailsOfCheck(imp csvimport.Import) (p paragraphs) {
-	ignored := w.ignoredColumns(imp)
 	p.addIf(imp.New == imp.Rows && imp.Equal == 0, w.Say(textNoErrors))
 	p.addIf(imp.Equal > 0 && !imp.AddsEqual(), w.SayCount(textWillPass, imp.Equal))
 	p.addIf(imp.Equal > 0 && imp.AddsEqual(), w.SayCount(textAreEqual, imp.Equal))
 	p.addIf(imp.Skipped > 0, w.willSkip(imp)+" "+w.Say(textMayRedo))
-	p.addIf(ignored != "", w.Say(textLeftOut, "{columns}", ignored))
 	p = slices.Concat(p, imp.Omissions(w.into), w.notes(imp))
 	p.addIf(imp.New+imp.Changed > 0 && imp.MayUndo, w.undo(imp.Changed))
 	p.addIf(imp.New+imp.Changed > 0 && !imp.MayUndo, w.Say(textNoUndo))
 	return p
+}
+
+// warnings returns what the user must not overlook before the import.
+func (w wording) warnings(imp csvimport.Import) (p paragraphs) {
+	isChecked, ignored := imp.State == csvimport.Checked, w.ignoredColumns(imp)
+	p.addIf(imp.State.IsWaiting() && imp.Repeats != "", w.Say(textRepeats[imp.Repeats]))
+	p.addIf(isChecked && imp.Updatable > 0, w.SayCount(textUpdatable, imp.Updatable))
+	p.addIf(isChecked && ignored != "", w.Say(textLeftOut, "{columns}", ignored))
+	return p
+}
+
+// uploaded returns "" if the time is not known. A shared render has no zone of a viewer.
+func uploaded(imp csvimport.Import) string {
+	if imp.Uploaded.IsZero() {
+		return ""
+	}
+	return imp.Uploaded.Format("2006-01-02 15:04 MST")
 }
 
 // undo says what an undo can take back of an import with a number of updated rows.
@@ -173,14 +188,6 @@ func (w wording) heads(imp csvimport.Import, areRequired bool) string {
 		}
 	}
 	return strings.Join(labels, ", ")
-}
-
-// action says what happens to a row of the preview.
-func (w wording) action(state csvimport.State, sample csvimport.Sample) string {
-	if state != csvimport.Checked {
-		return ""
-	}
-	return w.Say(textActions[sample.Action])
 }
 
 // shownRange says which rows of a listing a page has.

@@ -108,7 +108,7 @@ var germanOfPages = map[string]string{
 	"You had no right to this list while the import ran.":                               "Während des Imports hatten Sie kein Recht für diese Liste.",
 	"The server has failed repeatedly.":                                                 "Auf dem Server sind wiederholt Fehler aufgetreten.",
 	"You had lost the right to this list, or the server has failed repeatedly.":         "Sie hatten das Recht für diese Liste verloren, oder auf dem Server sind wiederholt Fehler aufgetreten.",
-	"Nothing is imported yet. After your changes, the file is checked again.":           "Noch ist nichts importiert. Nach Ihren Änderungen wird die Datei erneut geprüft.",
+	"Nothing is imported yet. After your changes, the file was checked again.":          "Noch ist nichts importiert. Nach Ihren Änderungen wurde die Datei erneut geprüft.",
 	"This import does not exist, or has expired.":                                       "Diesen Import gibt es nicht, oder er ist abgelaufen.",
 	"This import was changed in another window. Look at it again.":                      "Dieser Import wurde in einem anderen Fenster geändert. Sehen Sie ihn sich erneut an.",
 
@@ -136,7 +136,14 @@ var germanOfPages = map[string]string{
 	"See the errors":      "Fehler ansehen",
 	"This file has {limit} or more lines that look like totals. Remove them, or divide it.": "" +
 		"Diese Datei hat {limit} oder mehr Zeilen, die wie Summen aussehen. Entfernen Sie sie, oder teilen Sie die Datei auf.",
-	"Undo this import?":                                "Diesen Import rückgängig machen?",
+	"Undo the import of “{name}”?":                           "Den Import von „{name}“ rückgängig machen?",
+	"Go to the columns":                                      "Zu den Spalten",
+	"As they are read before your answers":                   "So werden sie ohne Ihre Antworten gelesen",
+	"An update of stored records does not need all columns.": "Um gespeicherte Einträge zu aktualisieren, sind nicht alle Spalten nötig.",
+	"1 row has the unique value of a stored record. To change that record, choose an update below.": "" +
+		"1 Zeile hat den eindeutigen Wert eines gespeicherten Eintrags. Um ihn zu ändern, wählen Sie unten das Aktualisieren.",
+	"{count} rows have the unique values of stored records. To change those records, choose an update below.": "" +
+		"{count} Zeilen haben die eindeutigen Werte gespeicherter Einträge. Um diese zu ändern, wählen Sie unten das Aktualisieren.",
 	"Download the earlier values":                      "Frühere Werte herunterladen",
 	"This value of a stored record cannot be changed.": "Dieser Wert eines gespeicherten Eintrags lässt sich nicht ändern.",
 	"Another import is storing rows in this list right now. Wait until it has ended.": "" +
@@ -167,7 +174,7 @@ var germanOfPages = map[string]string{
 	"Changed":                "Geändert",
 	"Equal":                  "Gleich",
 	"Has errors":             "Mit Fehlern",
-	"Left out":               "Ausgelassen",
+	"Left out: {text}":       "Ausgelassen: {text}",
 }
 
 var germanOfUndo = map[string]string{
