@@ -127,7 +127,8 @@ func (f *oddFinder) lookAt(row Row) (l look) {
 	for i, cell := range row.Cells[:min(len(row.Cells), len(f.columns))] {
 		a, isNumber := amountOf(cell)
 		c := &f.columns[i]
-		if !isNumber || c.count == 0 && f.summed == maxSummedColumns || !c.isNoCounter && a.value == float64(c.count+1) && (i == 0 || c.count > 2) { // the column counts the rows
+		countsRows := !c.isNoCounter && a.value == float64(c.count+1) && (i == 0 || c.count > 2)
+		if !isNumber || countsRows || c.count == 0 && f.summed == maxSummedColumns {
 			continue
 		}
 		if numbers++; c.isTotalOfAll(a) {

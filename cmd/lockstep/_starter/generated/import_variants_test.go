@@ -3,12 +3,9 @@ package main
 import (
 	"fmt"
 	"net/http"
-	"os"
-	"runtime/metrics"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"example.com/myapp/internal/sitetest"
 )
@@ -64,36 +61,15 @@ func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing
 	sitetest.Want(t, "notes", s.Count("products WHERE notes = '  a\n\n=b'"), 1)
 }
 
-// Another user saves a row ten times a second. With LOCKSTEP_TEST_FULL=1, the log has the heap for docs/reference/import.md.
 func TestOtherUsersSaveDuringAnImport(t *testing.T) {
-	counts := []int{600}
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		counts = []int{10_000, 100_000}
+	const count = 1200
+	s := openSite(t)
+	ada, ben := s.User("ada"), s.User("ben")
+	page := checkCSV(ada, "/contacts", numberedCSV("Email,Site,Level", "cNN@example.com,example.com/NN,low", count))
+	page.Form("#import form").Press("#import-confirm")
+	saves := 0
+	for ; saves == 0 || s.Count("csv_imports WHERE state = 'done'") == 0; saves++ {
+		sitetest.Want(t, "save", s.Post(ben, "/categories", `{"name": "Tea"}`), http.StatusOK)
 	}
-	for _, count := range counts {
-		t.Run(fmt.Sprint(count), func(t *testing.T) {
-			s := openSite(t)
-			ada, ben := s.User("ada"), s.User("ben")
-			page := uploadCSV(ada, "/contacts", numberedCSV("Email,Site,Level", "cNN@example.com,example.com/NN,low", count))
-			address := page.URL()
-			page.Close()
-			start, heap := time.Now(), []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-			var longestSave time.Duration
-			var peak uint64
-			for s.Count("csv_imports WHERE state = 'done'") == 0 {
-				if s.Count("csv_imports WHERE state = 'checked'") == 1 {
-					t.Log("checked after", time.Since(start))
-					ada.Load(address).Form("#import form").Press("#import-confirm")
-				}
-				before := time.Now()
-				sitetest.Want(t, "save", s.Post(ben, "/categories", `{"name": "Tea"}`), http.StatusOK)
-				longestSave = max(longestSave, time.Since(before))
-				metrics.Read(heap)
-				peak = max(peak, heap[0].Value.Uint64())
-				time.Sleep(100 * time.Millisecond)
-			}
-			sitetest.Want(t, "rows", s.Count("contacts"), count)
-			t.Logf("%d rows: %v, live heap %d MB, longest save %v", s.Count("contacts"), time.Since(start), peak>>20, longestSave)
-		})
-	}
+	sitetest.Want(t, "rows", fmt.Sprint(s.Count("contacts"), s.Count("categories")), fmt.Sprint(count, saves))
 }
