@@ -139,9 +139,9 @@ func (e *Engine) Attach(rt *runtime.Runtime) {
 }
 
 // Middleware deletes the files that a request has replaced, or whose rows it has deleted, within seconds. Without it, they stay for up to
-// an hour.
+// an hour. On SQLite, it also makes an import end its transaction early for a request that may write.
 func (e *Engine) Middleware(next http.Handler) http.Handler {
-	return e.files.Middleware(next)
+	return e.imports.Middleware(e.files.Middleware(next))
 }
 
 // Purge deletes the row with an id from a table, without any function of [Table.OnWrite] and without an undo. With it go all rows that

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"net/http"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -11,8 +12,11 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 )
 
-// batchTime ends a transaction that writes rows. On SQLite, all other writers wait for that long.
+// batchTime ends a transaction that writes rows. On SQLite, other writers wait for it and for its commit.
 const batchTime = 70 * time.Millisecond
+
+// leastBatchTime keeps an import going while requests never cease, as during a slow upload.
+const leastBatchTime = 10 * time.Millisecond
 
 // batch is what one transaction adds to an import. The counts of next do not include its lists yet.
 type batch struct {
@@ -30,14 +34,14 @@ func (r run) skip(b *batch, e entry, problems []actors.Problem) {
 	b.problems, b.skipped = append(b.problems, r.problemsOf(e.Row, problems)...), append(b.skipped, e.Row)
 }
 
-// inBatches calls work, which raises the position, until that has reached an end. It commits after each batchTime. With the last
+// inBatches calls work, which raises the position, until that has reached an end. It commits whenever a batch has to end. With the last
 // transaction, it enqueues the next job, and moves the import to a state if that was the end of its own.
 func (r run) inBatches(ctx context.Context, end int, after State, work func(context.Context, *batch) error) error {
 	for r.imp.Position < end {
 		var committed Import
 		err := r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
 			b := &batch{tx: tx, next: r.imp, targets: targets{}}
-			for start := time.Now(); b.next.Position == r.imp.Position || b.next.Position < end && time.Since(start) < batchTime; {
+			for start := time.Now(); b.next.Position == r.imp.Position || b.next.Position < end && r.mayContinue(start); {
 				if err := work(ctx, b); err != nil {
 					return err
 				}
@@ -60,6 +64,23 @@ func (r run) inBatches(ctx context.Context, end int, after State, work func(cont
 		r.imp = committed
 	}
 	return nil
+}
+
+// mayContinue reports whether a batch has time for more rows. On SQLite, it makes way for a request that is about to write.
+func (e *Engine) mayContinue(start time.Time) bool {
+	elapsed := time.Since(start)
+	return elapsed < batchTime && (e.isPostgres || elapsed < leastBatchTime || e.writingRequests.Load() == 0)
+}
+
+// Middleware counts the requests that may write.
+func (e *Engine) Middleware(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet && r.Method != http.MethodHead {
+			e.writingRequests.Add(1)
+			defer e.writingRequests.Add(-1)
+		}
+		next.ServeHTTP(w, r)
+	})
 }
 
 // saveLists stores what a batch has found, and counts it.

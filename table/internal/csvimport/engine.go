@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -61,6 +62,8 @@ type Engine struct {
 	host       Host
 	job        *actors.JobType[Step]
 	turn       chan struct{} // on SQLite, it is full while an import writes or pauses
+
+	writingRequests atomic.Int64
 }
 
 // New returns the engine of a program.

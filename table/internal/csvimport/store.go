@@ -20,7 +20,8 @@ type storer struct {
 	run
 	piece    piece
 	verdicts plan
-	entries  map[int]entry // of the rows that are added or updated, by their numbers
+	cells    map[int]string // of the rowKey of each row, by its number
+	entries  map[int]entry  // of the rows that are added or updated, by their numbers
 
 	singleUntil int // the position up to which rows are added one by one, because a group was refused
 }
@@ -37,12 +38,19 @@ func (r run) storePiece(ctx context.Context) (err error) {
 		}
 	}
 	r.imp.Survey, r.imp.OddLines = csvfile.Survey{UsualCells: r.imp.Survey.UsualCells}, nil // each batch stores the document again
-	s := &storer{run: r, entries: map[int]entry{}}
+	s := &storer{run: r, entries: map[int]entry{}, cells: map[int]string{}}
 	if s.piece, err = readPiece(ctx, r.db, r.imp.ID, r.imp.Position); err != nil {
 		return err
 	}
 	if s.verdicts, err = readPlan(ctx, r.db, r.imp, s.piece); err != nil {
 		return err
+	}
+	var keys []rowKey
+	if err := readJSON(ctx, r.db, r.imp.ID, rowKeys, s.piece.first, &keys); err != nil {
+		return err
+	}
+	for i, key := range keys {
+		s.cells[s.piece.rows[i].Number] = key.cells()
 	}
 	if err := s.noticeChanges(ctx); err != nil {
 		return err
@@ -159,7 +167,7 @@ func (s *storer) noteStored(b *batch, number int, id string, before rows.Values)
 	w := written{Row: number, Written: rows.Written{ID: id, Before: before}}
 	if before == nil {
 		b.next.Stored++
-		w.Cells = s.keyOf(s.entries[number]).cells()
+		w.Cells = s.cells[number]
 	} else {
 		b.next.Updated++
 	}

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -145,16 +146,25 @@ func scanVersion(result *sql.Rows, known int) (key, version string, err error) {
 		targets = append(targets, &values[i])
 	}
 	err = result.Scan(targets...)
-	var content []byte
+	content := make([]byte, 0, 512)
 	for i, value := range values {
-		if at, isTime := value.(time.Time); isTime {
-			value = at.UTC().Format(time.RFC3339Nano)
-		}
 		if value != nil && (i <= known || !reflect.ValueOf(value).IsZero()) {
-			content = fmt.Append(content, names[i], "\x00", value, "\x00")
+			content = append(appendValue(append(append(content, names[i]...), 0), value), 0)
 		}
 	}
 	return key, shortDigest(content), err
+}
+
+func appendValue(content []byte, value any) []byte {
+	switch value := value.(type) {
+	case string:
+		return append(content, value...)
+	case int64:
+		return strconv.AppendInt(content, value, 10)
+	case time.Time:
+		return strconv.AppendInt(content, value.UnixMicro(), 10)
+	}
+	return fmt.Append(content, value)
 }
 
 // TitleOf returns the name of a row of ReadStored.
