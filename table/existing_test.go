@@ -268,7 +268,7 @@ func TestTextIsStoredUnchangedOrRefusedOnSQLite(t *testing.T) {
 			}
 			want(t, "refused in "+c.declared, strings.Join(refused, " "), c.refused)
 		}
-		page := confirmCSV(uploadCSV(o.serve(t).ada, acme+"/orders", "Unit price,Notes\n1,01234\n2,1234"))
+		page := confirmCSV(uploadCSV(o.serve(t).ada, acme+"/orders", "Unit price,Notes\n1,01234\n2,567"))
 		want(t, "errors of an import", listedErrors(page), "2 Notes")
 	})
 }
