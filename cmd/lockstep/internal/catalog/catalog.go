@@ -32,7 +32,7 @@ type Table struct {
 	Name       string
 	Other      string    // what it is if it is no ordinary table, such as "a view"; it then has no columns
 	Columns    []*Column // in the order of the definition
-	PrimaryKey []*Column
+	PrimaryKey []*Column `json:"-"`
 
 	IsInLaterSchema bool
 	Flaw            string // why writing to it would fail or lose data, as the rest of a sentence that begins with its name

@@ -9,7 +9,7 @@ import (
 // Type is what a column holds.
 type Type int
 
-// The types. Other can be shown as text, and Opaque cannot.
+// The types. Other can be shown as text, and Opaque cannot. Records have their numbers, so a new one comes last.
 const (
 	Other Type = iota
 	Opaque
@@ -25,9 +25,9 @@ const (
 	UUID
 )
 
-// Column is a column of a table. A domain has become its base type.
+// Column is a column of a table. A domain has become its base type. Records have the names of its fields (saved.go).
 type Column struct {
-	Table    *Table
+	Table    *Table `json:"-"`
 	Name     string
 	Declared string // its type as the database writes it, in lower case
 	Type     Type
@@ -47,7 +47,7 @@ type Column struct {
 	HasOwnFormat  bool // on SQLite, a stored day or time is not written as an edit would write it
 	ReadsNumbers  bool // on SQLite, a Text has the affinity NUMERIC, which turns 01234 into 1234
 
-	Refers      *Column  // by a foreign key of this column alone
+	Refers      *Column  `json:"-"` // by a foreign key of this column alone
 	Constraints []string // on PostgreSQL, the names of the checks and unique indexes of this column alone
 }
 

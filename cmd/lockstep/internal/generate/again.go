@@ -11,6 +11,28 @@ import (
 // A resource whose code was deleted can be generated again on its table, as when it moves into a folder. Its users then get rights to the
 // stored rows. So the table must come from this command, and the new code must fit it as it is.
 
+// withAddedOf returns the request with those of its fields as added ones that an earlier definition has added. Their columns allow more.
+func (r request) withAddedOf(earlier request) request {
+	nameOf := func(typed string) string {
+		slice, rest, _ := cutLines(typed)
+		f, err := parseField(rest)
+		if err != nil {
+			return typed // define reports the error
+		}
+		return slice + "." + string(f.Name)
+	}
+	added, all := each(earlier.added, nameOf), r.fields
+	r.fields = nil
+	for _, typed := range all {
+		if slices.Contains(added, nameOf(typed)) {
+			r.added = append(r.added, typed)
+		} else {
+			r.fields = append(r.fields, typed)
+		}
+	}
+	return r
+}
+
 // checkStored returns an error if the migrations have a table of the resource, and it cannot be generated again.
 func (r *resource) checkStored(m migrations) error {
 	_, hasTable := m.tables[string(r.Many)]
@@ -75,7 +97,7 @@ func (r *resource) missingIndexes(stored relations) []string {
 
 func (r *resource) errorOfStored(table, difference string) error {
 	return fmt.Errorf("a migration already creates the table %s, which %s: choose another name, "+
-		"or, to write the code of %s again, repeat its first command, and then add later fields by hand", table, difference, r.Many)
+		"or, to write the code of %s again, repeat its first command with the fields that --add has added", table, difference, r.Many)
 }
 
 // differenceFrom completes a sentence about a stored table if code for the wanted columns cannot use it. Otherwise it returns "".
@@ -83,7 +105,7 @@ func (cs columns) differenceFrom(wanted columns) string {
 	var lacking, further []string
 	for _, c := range wanted {
 		isSame := func(other column) bool {
-			return other.name == c.name && other.sqlType == c.sqlType && other.refersTo == c.refersTo && other.isNullable == c.isNullable &&
+			return other.name == c.name && other.sqlType == c.sqlType && other.refersTo == c.refersTo && (other.isNullable == c.isNullable || c.isAdded) &&
 				(other.unit == c.unit || other.unit == "") // a column that was added by hand names no unit
 		}
 		if !slices.ContainsFunc(cs, isSame) {

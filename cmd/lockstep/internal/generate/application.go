@@ -35,6 +35,8 @@ type application struct {
 	appliesLate bool
 	definitions []byte // the content of definitionsFile; nil if there is none
 
+	records map[name]request // the definition of each resource that has one
+
 	pending []file // those of teams, if this command adds them
 	changed []file // the sources that this command changes, with their new contents
 }
@@ -59,6 +61,9 @@ func readApplication(folder string) (*application, error) {
 		return nil, err
 	}
 	if app.definitions, err = os.ReadFile(filepath.Join(folder, definitionsFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	if app.records, err = readDefinitions(folder); err != nil {
 		return nil, err
 	}
 	if err := app.readCode(); err != nil {
@@ -155,26 +160,33 @@ func (app *application) checkCollisions(added addition) error {
 			return fmt.Errorf("the file %s exists: rename it, or choose another name", f.name)
 		}
 	}
-	code, err := parseSources(token.NewFileSet(), added.files)
-	if err != nil {
-		return err
-	}
-	var names []string
+	return app.checkNames(added.files, nil)
+}
+
+// claimsOf returns the names that some files register, and those that they declare outside of tests.
+func claimsOf(files []file) ([]claim, error) {
+	code, err := parseSources(token.NewFileSet(), files)
+	var claims []claim
 	for _, s := range code {
-		for _, c := range s.claims() {
-			if other := app.claims[c]; other != "" {
-				return fmt.Errorf("the new code needs %s, which %s already has: rename it there, or choose another name", c, other)
-			}
-			names = append(names, string(c))
-		}
+		claims = append(claims, s.claims()...)
 		if !s.isTest() { // a test is a package of its own
-			names = append(names, each(s.identifiers(), func(id identifier) string { return "the identifier " + id.name })...)
+			claims = append(claims, each(s.identifiers(), func(id identifier) claim { return claim("the identifier " + id.name) })...)
 		}
 	}
-	for i, name := range names {
-		if slices.Contains(names[:i], name) { // as with the fields line_unit and lines.unit
-			return fmt.Errorf("the new code would have %s twice: choose another name", name)
+	return claims, err
+}
+
+// checkNames returns an error if some files take a name twice, or one that the application has. earlier are the files that they replace.
+func (app *application) checkNames(files, earlier []file) error {
+	claims, err := claimsOf(files)
+	own, earlierErr := claimsOf(earlier)
+	for i, c := range claims {
+		if other := app.claims[c]; other != "" && !slices.Contains(own, c) {
+			return fmt.Errorf("the new code needs %s, which %s already has: rename it there, or choose another name", c, other)
+		}
+		if slices.Contains(claims[:i], c) { // as with the fields line_unit and lines.unit
+			return fmt.Errorf("the new code would have %s twice: choose another name", c)
 		}
 	}
-	return nil
+	return errors.Join(err, earlierErr)
 }

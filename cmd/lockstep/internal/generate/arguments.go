@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 )
 
@@ -17,9 +18,11 @@ type request struct {
 	name       name
 	singular   name     // "" unless the flag is given
 	fields     []string // as typed
+	added      []string // the same for those of later commands; only a record has them
 	under      []name   // of references
 	table      string   // "" unless the table exists; fields then has the names of its columns
 	isActor    bool
+	isAdding   bool // the resource exists, and gets the fields
 	hasPage    bool
 	hasHistory bool
 }
@@ -51,6 +54,7 @@ func parseArguments(args []string) (request, error) {
 	flags := flag.NewFlagSet("generate", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.BoolVar(&r.isActor, "actor", false, "")
+	flags.BoolVar(&r.isAdding, "add", false, "")
 	flags.BoolVar(&r.IsShared, "shared", false, "")
 	flags.BoolVar(&r.IsAdmin, "admin", false, "")
 	flags.BoolVar(&r.IsTeam, "team", false, "")
@@ -75,7 +79,7 @@ func parseArguments(args []string) (request, error) {
 	var words []string
 	for len(args) > 0 {
 		if err := flags.Parse(args); err != nil {
-			return r, fmt.Errorf("%w\n%s", err, usage)
+			return r, errorOfFlag(err)
 		}
 		if args = flags.Args(); len(args) > 0 {
 			words, args = appendWord(words, args[0]), args[1:]
@@ -84,6 +88,10 @@ func parseArguments(args []string) (request, error) {
 	command := "lockstep generate" + textIf(r.IsTeam, " --team")
 	lacksName := len(words) == 0 || strings.Contains(words[0], ":")
 	switch {
+	case r.isAdding && flags.NFlag() > 1:
+		return r, errors.New("--add takes fields and no other flag: the resource keeps the flags of its first command, and cannot get more. " + stepsByHand)
+	case r.isAdding && (lacksName || len(words) == 1):
+		return r, errors.New(`--add needs a resource and a field, as in "lockstep generate --add invoices phone:string"`)
 	case *isTeams:
 		return r, errors.New("there is no flag --teams: " + howToAddTeams)
 	case r.table != "" && r.isActor:
@@ -115,6 +123,16 @@ func parseArguments(args []string) (request, error) {
 	r.fields = words[1:]
 	r.hasPage = r.hasPage || r.hasHistory
 	return r, err
+}
+
+// changingFlag matches the error for a flag with which other generators change or remove a field.
+var changingFlag = regexp.MustCompile(`not defined: -(remove|rename|drop|delete|change)\b`)
+
+func errorOfFlag(err error) error {
+	if changingFlag.MatchString(err.Error()) {
+		return errors.New("the command adds fields, and removes, renames or changes none, because the previous build still uses them. " + stepsByHand)
+	}
+	return fmt.Errorf("%w\n%s", err, usage)
 }
 
 // appendWord joins the values of an enum that a space after a comma has separated.

@@ -32,8 +32,8 @@ func mapField[V ~string](field string, values map[string]V) string {
 	}))
 }
 
-func each[T any](all []T, code func(T) string) []string {
-	var pieces []string
+func each[T, U any](all []T, code func(T) U) []U {
+	var pieces []U
 	for _, one := range all {
 		pieces = append(pieces, code(one))
 	}

@@ -62,29 +62,36 @@ func planExisting(app *application, request request, migrations migrations) (add
 	for table := range migrations.tables {
 		db.Hide(table) // as the first start will
 	}
-	r := &resource{access: request.access, goPackage: app.packageFor(request.name), Many: request.name, HasPage: request.hasPage}
-	r.One, r.tables = cmp.Or(request.singular, r.Many.singular()), migrations.tables
+	r := app.resourceFor(request, migrations.tables)
 	if err := r.checkPlural(); err != nil {
 		return addition{}, err
 	}
-	if err := r.adopt(db, request.table); err != nil {
+	if err := r.defineExisting(app, request, db); err != nil {
 		return addition{}, err
 	}
-	if err := r.adoptColumns(request.fields); err != nil {
-		return addition{}, err
-	}
-	for _, reference := range request.under {
-		if err := r.placeUnder(app, reference); err != nil {
-			return addition{}, fmt.Errorf("--under %s: %w", reference, err)
-		}
-	}
-	files, err := r.render(r, "resource", "existing")
+	added, err := app.additionOf(r, request)
 	if err != nil {
 		return addition{}, err
 	}
-	added := addition{files: files, feature: r.goPackage, path: r.Path(), notes: r.notesOnExisting()}
+	added.notes = r.notesOnExisting()
 	r.addDefinitions(&added, app.definitions)
 	return added, nil
+}
+
+// defineExisting gives the resource the table, the columns and the tabs of a request.
+func (r *resource) defineExisting(app *application, request request, db *catalog.Database) error {
+	if err := r.adopt(db, request.table); err != nil {
+		return err
+	}
+	if err := r.adoptColumns(request.fields); err != nil {
+		return err
+	}
+	for _, reference := range request.under {
+		if err := r.placeUnder(app, reference); err != nil {
+			return fmt.Errorf("--under %s: %w", reference, err)
+		}
+	}
+	return nil
 }
 
 // readCatalog opens the database that the application would open.

@@ -23,6 +23,8 @@ var (
 type field struct {
 	Name                 name
 	IsOptional, IsUnique bool
+	IsAdded              bool         // by --add, so stored rows can lack its value
+	typed                string       // with the name of its lines
 	Values               []string     // of an enum
 	Target               target       // of a reference
 	Page                 *parentPage  // of a reference that --under names
@@ -80,6 +82,11 @@ func (f *field) parseTarget(typed string) (err error) {
 
 // IsReference reports whether the field holds the id of a row.
 func (f *field) IsReference() bool { return f.Target.Table != "" }
+
+// isPointer reports whether a number or a bool can be NULL. Stored rows cannot all get the same value in a unique field.
+func (f *field) isPointer() bool {
+	return f.kind.empty == nullPointer && (f.IsOptional || f.IsAdded && f.IsUnique)
+}
 
 // IsFilter reports whether the list has tabs for the field.
 func (f *field) IsFilter() bool { return f.kind.filter != "" && f.of.parent == nil }

@@ -81,7 +81,10 @@ func (f *field) positions() string {
 // code returns the pieces for a required or an optional field. An optional one never gets the check of a required one.
 func (f *field) code() code {
 	required, optional := f.kind.required, f.kind.optional
-	if !f.IsOptional {
+	switch {
+	case !f.IsOptional && f.isPointer():
+		return code{`in.$Field != nil, "missing", "Enter a number."`, required.cell, optional.input + "$required"}
+	case !f.IsOptional:
 		return required
 	}
 	return code{optional.check, cmp.Or(optional.cell, required.cell), cmp.Or(optional.input, required.input)}
@@ -95,7 +98,7 @@ func (f *field) Declaration() string {
 	label := fmt.Sprintf(" label:%q", f.Label())
 	shown := textIf(f.fieldtags() != "", fmt.Sprintf("fieldtag:%q", f.fieldtags())) + textIf(f.Name.hasInitialism(), label)
 	if !f.IsReference() {
-		goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
+		goType := textIf(f.isPointer(), "*") + f.kind.goType
 		declaration := declare(f.Name, goType, string(f.Name), shown+" "+f.kind.tags+f.upload.tags())
 		if f.IsFile() {
 			declaration += "\n" + declare(f.editName(), "table.FileEdit", "-", "")
@@ -103,7 +106,7 @@ func (f *field) Declaration() string {
 		return declaration
 	}
 	t := f.Target
-	return declare(f.Column(), f.kind.goType, string(f.Column()), textIf(f.IsOptional, `fieldtag:"null"`)+label) + "\n" +
+	return declare(f.Column(), f.kind.goType, string(f.Column()), textIf(f.IsOptional || f.IsAdded, `fieldtag:"null"`)+label) + "\n" +
 		declare(f.Name, t.optionalLabelType(), t.Label(t.Alias+"."), shown+` form:"server"`) +
 		textIf(f.hasSeenField(), "\n"+declare(f.seenName(), "string", t.Alias+".id", `form:"server"`)+` // "" if the viewer cannot see that row`)
 }

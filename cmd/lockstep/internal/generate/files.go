@@ -31,7 +31,8 @@ func withMigrationsLast(files []file) []file {
 	return append(code, migrations...)
 }
 
-// write creates files, and then replaces others. After an error, the folder is as it was.
+// write creates files, and then replaces others. It creates one of those that is missing, and removes one that has no content.
+// After an error, the folder is as it was.
 func write(folder string, created []file, replaced ...file) (err error) {
 	var done creations
 	defer func() {
@@ -40,12 +41,19 @@ func write(folder string, created []file, replaced ...file) (err error) {
 		}
 	}()
 	var originals []file
+	var removed []string
 	for _, f := range replaced {
 		original, err := done.createBeside(filepath.Join(folder, f.name), f.content)
+		if errors.Is(err, fs.ErrNotExist) {
+			created = append([]file{f}, created...)
+			continue
+		}
 		if err != nil {
 			return err
 		}
-		originals = append(originals, original)
+		if originals = append(originals, original); f.content == nil {
+			removed = append(removed, original.name)
+		}
 	}
 	for _, f := range created {
 		if err := done.create(filepath.Join(folder, f.name), f.content, 0o666); err != nil {
@@ -53,8 +61,12 @@ func write(folder string, created []file, replaced ...file) (err error) {
 		}
 	}
 	for i, original := range originals {
-		if err := os.Rename(original.name+".new", original.name); err != nil {
-			return errors.Join(err, restore(originals[:i]))
+		err := os.Rename(original.name+".new", original.name)
+		if err == nil && slices.Contains(removed, original.name) {
+			err = os.Remove(original.name)
+		}
+		if err != nil {
+			return errors.Join(err, restore(originals[:i+1]))
 		}
 	}
 	return nil

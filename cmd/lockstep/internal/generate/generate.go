@@ -1,11 +1,15 @@
 // Package generate is the command "lockstep generate". It adds a resource or an actor to an application of the starter:
 //
 //	lockstep generate products name:string price:money category:references
+//	lockstep generate --add products supplier:string
 //	lockstep generate --actor auction
 //
-// It reads the application's Go code and its migrations, without compiling or running either. It then renders the files of the folder
+// It reads the application's Go code and its migrations, without running either. It then renders the files of the folder
 // templates in memory, and compares what they register and use with what the application has. Only then does it write.
 // The first command with --team also copies the files of teams (teams.go). With --table, it also reads a database (existing.go).
+//
+// Each resource gets a record (record.go). From that, --add (add.go) and "lockstep update" (repair.go) render it again, and package merge
+// carries the difference into the files as their owner has them by then.
 //
 // Each feature gets a package of its own below features (package.go), and a line in main.go (features.go). Its code uses package table,
 // and the starter's packages site, ui and value. docs/reference/generate.md describes the result.
@@ -17,12 +21,14 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"path"
 	"slices"
 	"strings"
 )
 
 const usage = `usage:
   lockstep generate [FLAGS] PLURAL FIELD:TYPE…   adds a table with a live list, its forms and a test
+  lockstep generate --add PLURAL FIELD:TYPE…     adds fields to such a table, and keeps your edits of its code
   lockstep generate [FLAGS] --actor NAME         adds an actor with one message, a live page and a test
   lockstep generate --shared --table TABLE PLURAL [COLUMN…]
                                                  adds the list and the forms for a table that DATABASE_URL already has
@@ -50,6 +56,7 @@ flags:
 type addition struct {
 	files   []file
 	changed []file // of the application, with their new contents
+	record  []file // of a resource; one without content is removed
 	feature goPackage
 	path    string   // of its page
 	notes   []string // what the command has decided, such as who gets access
@@ -73,7 +80,7 @@ func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := write(folder, added.files, added.changed...); err != nil {
+	if err := write(folder, added.files, slices.Concat(added.record, added.changed)...); err != nil {
 		return err
 	}
 	_, err = io.WriteString(stdout, added.report())
@@ -82,6 +89,9 @@ func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 
 // plan returns the feature of a request, together with teams if it is the first that needs them.
 func (app *application) plan(today fs.FS, request request) (addition, error) {
+	if request.isAdding {
+		return app.planFields(request, app.compile)
+	}
 	if !request.IsTeam || !app.lacksTeams() {
 		return app.planFeature(today, request)
 	}
@@ -127,6 +137,9 @@ func (a addition) report() string {
 	}
 	for _, f := range a.changed {
 		fmt.Fprintf(&b, "changed  %s\n", f.name)
+	}
+	if a.record != nil {
+		fmt.Fprintf(&b, "recorded %s\n", path.Dir(a.record[0].name))
 	}
 	fmt.Fprintf(&b, "\n%s\nWith \"make dev\" running, open %s.\n", strings.Join(a.notes, "\n"), a.path)
 	return b.String()

@@ -55,7 +55,8 @@ func TestCommandsWriteTheGoldenFiles(t *testing.T) {
 			// The ending .txt hides the files from gofmt and templ.
 			got := map[string]string{"output.txt": "$ lockstep generate " + c.line + "\n" + run(c.line)}
 			for name, content := range f.files() {
-				if content != before[name] && name != "main.go" && !strings.HasSuffix(name, "_templ.go") {
+				isInternal := strings.HasPrefix(name, recordsFolder) && filepath.Base(name) != "definition"
+				if content != before[name] && name != "main.go" && !strings.HasSuffix(name, "_templ.go") && !isInternal {
 					got[filepath.Base(name)+".txt"] = content
 				}
 			}

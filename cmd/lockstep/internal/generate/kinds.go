@@ -216,7 +216,7 @@ func findKind(of name, typed string) (kind, error) {
 // kind returns the kind whose fields get such a column, and reports whether there is one.
 func (c column) kind() (kind, bool) {
 	for _, k := range kinds {
-		if strings.Fields(k.sqlType)[0] == cmp.Or(sqlSynonyms[c.sqlType], c.sqlType) && k.unit == c.unit {
+		if strings.Fields(k.sqlType)[0] == c.standardType() && k.unit == c.unit {
 			return k, true
 		}
 	}

@@ -99,11 +99,12 @@ func (r *resource) Root() *resource {
 	return r
 }
 
+// allFields returns the fields of the resource and of its lines.
+func (r *resource) allFields() []*field {
+	return slices.Concat(each(r.withLines(), func(table *resource) []*field { return table.Fields })...)
+}
+
 // allReferences returns the references of the resource and of its lines.
 func (r *resource) allReferences() []*field {
-	var all []*field
-	for _, table := range r.withLines() {
-		all = append(all, table.References()...)
-	}
-	return all
+	return slices.DeleteFunc(r.allFields(), func(f *field) bool { return !f.IsReference() })
 }

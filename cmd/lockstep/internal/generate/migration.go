@@ -12,7 +12,7 @@ func (r *resource) migration() []byte {
 	var b bytes.Buffer
 	b.WriteString("-- +goose Up\n")
 	r.writeTable(&b)
-	r.writeIndexes(&b)
+	r.writeIndexes(&b, r.Fields, r.index("by_created", ""))
 	for _, lines := range r.Lines {
 		b.WriteString("\n")
 		lines.writeTable(&b)
@@ -31,12 +31,21 @@ func (r *resource) writeTable(b *bytes.Buffer) {
 		r.writeTeamKeys(b)
 	}
 	b.WriteString(");\n")
-	for _, f := range r.fieldsWhere(func(f *field) bool { return f.IsUnique }) {
-		onlyFilled := textIf(f.IsOptional && f.kind.empty == emptyText, " WHERE $column <> ''")
-		b.WriteString(f.expand(fmt.Sprintf("CREATE UNIQUE INDEX %s_unique_$column ON %[1]s (%s%s)%s;\n", r.Many, r.scopeKey(), f.kind.unique, onlyFilled)))
+	writeIndexesOfValues(b, r.Fields)
+}
+
+// writeIndexesOfValues writes the indexes of unique fields and of files.
+func writeIndexesOfValues(b *bytes.Buffer, fields []*field) {
+	for _, f := range fields {
+		if r := f.of; f.IsUnique {
+			onlyFilled := textIf((f.IsOptional || f.IsAdded) && f.kind.empty == emptyText, " WHERE $column <> ''")
+			b.WriteString(f.expand(fmt.Sprintf("CREATE UNIQUE INDEX %s_unique_$column ON %[1]s (%s%s)%s;\n", r.Many, r.scopeKey(), f.kind.unique, onlyFilled)))
+		}
 	}
-	for _, f := range r.Files() {
-		b.WriteString(f.expand(fmt.Sprintf("CREATE INDEX %s_by_$column ON %[1]s ($column); -- finds out whether a row still has a file\n", r.Many)))
+	for _, f := range fields {
+		if f.IsFile() {
+			b.WriteString(f.expand(fmt.Sprintf("CREATE INDEX %s_by_$column ON %[1]s ($column); -- finds out whether a row still has a file\n", f.of.Many)))
+		}
 	}
 }
 
@@ -78,9 +87,13 @@ func (r *resource) writeTeamKeys(b *bytes.Buffer) {
 		keys = append(keys, fmt.Sprintf("FOREIGN KEY (team_id, %s) REFERENCES %s (team_id, id) ON DELETE CASCADE", r.ParentColumn(), r.parent.Many))
 	}
 	for _, f := range r.fieldsWhere((*field).StaysInTeam) {
-		keys = append(keys, f.expand("FOREIGN KEY (team_id, $column) REFERENCES $target (team_id, id)"))
+		keys = append(keys, f.teamKey())
 	}
 	b.WriteString("\t" + strings.Join(keys, ",\n\t") + "\n")
+}
+
+func (f *field) teamKey() string {
+	return f.expand("FOREIGN KEY (team_id, $column) REFERENCES $target (team_id, id)")
 }
 
 // definition returns what follows the column's name in CREATE TABLE.
@@ -106,31 +119,36 @@ func (r *resource) scopeKey() string {
 	return ""
 }
 
-func (r *resource) writeIndexes(b *bytes.Buffer) {
-	index := func(suffix name, key string) string {
-		return fmt.Sprintf("CREATE INDEX %s_%s ON %[1]s (%[3]s%screated, id);\n", r.Many, suffix, r.scopeKey(), textIf(key != "", key+", "))
-	}
-	both := []string{index("by_created", "")}
+// index returns the statement for an index that serves an order of the list.
+func (r *resource) index(suffix name, key string) string {
+	return fmt.Sprintf("CREATE INDEX %s_%s ON %[1]s (%[3]s%screated, id);\n", r.Many, suffix, r.scopeKey(), textIf(key != "", key+", "))
+}
+
+// writeIndexes writes some statements for both databases, and the indexes with which the list sorts and filters by some fields.
+func (r *resource) writeIndexes(b *bytes.Buffer, fields []*field, both ...string) {
 	var postgres []string
-	for _, f := range r.Sorted() {
+	for _, f := range fields {
+		if !f.IsSorted() {
+			continue
+		}
 		key := f.expand(f.kind.order.key)
 		switch {
 		case f.IsReference():
 			both = append(both, f.referenceIndex())
 			continue
 		case f.kind.order.isPostgresOnly:
-			postgres = append(postgres, index("by_"+f.Name, key))
+			postgres = append(postgres, r.index("by_"+f.Name, key))
 		default:
-			both = append(both, index("by_"+f.Name, key))
+			both = append(both, r.index("by_"+f.Name, key))
 		}
 		if f.IsFilter() && f.kind.order != byValue {
-			both = append(both, index("with_"+f.Name, string(f.Column())))
+			both = append(both, r.index("with_"+f.Name, string(f.Column())))
 		}
-		if f.IsOptional || f.kind.empty != nullPointer { // its type in Go can be empty
-			postgres = append(postgres, index("desc_"+f.Name, key+" NULLS FIRST"))
+		if f.isPointer() || f.kind.empty != nullPointer { // its type in Go can be empty
+			postgres = append(postgres, r.index("desc_"+f.Name, key+" NULLS FIRST"))
 		}
 	}
-	b.WriteString("\n-- Each change reads each open list again, so these indexes serve its orders and filters.\n" + strings.Join(both, ""))
+	b.WriteString(textIf(both != nil, "\n-- Each change reads each open list again, so these indexes serve its orders and filters.\n") + strings.Join(both, ""))
 	if len(postgres) > 0 {
 		b.WriteString("\n-- Only PostgreSQL runs these lines. It can index the order of texts, and needs a second index to descend with empty cells last.\n")
 	}
@@ -156,7 +174,13 @@ func (r *resource) writeIndexesOfLines(b *bytes.Buffer) {
 	if r.IsOwned() { // for the deletion of a user
 		fmt.Fprintf(b, "CREATE INDEX %s_of_owner ON %[1]s (owner);\n", r.Many)
 	}
-	for _, f := range r.References() {
-		b.WriteString(f.referenceIndex())
+	writeIndexesOfReferences(b, r.Fields)
+}
+
+func writeIndexesOfReferences(b *bytes.Buffer, fields []*field) {
+	for _, f := range fields {
+		if f.IsReference() {
+			b.WriteString(f.referenceIndex())
+		}
 	}
 }

@@ -46,6 +46,10 @@ func (r *resource) placeUnder(app *application, typed name) error {
 	if table == r.TableName() && r.HasPage {
 		f.Page = &parentPage{One: r.One, Many: r.Many}
 	}
+	if r.isRecorded { // its code has the page, whatever the owner has made of it since
+		f.Page = cmp.Or(f.Page, &parentPage{One: table.singular(), Many: table})
+		return nil
+	}
 	if f.Page == nil && r.Existing != nil {
 		return fmt.Errorf("the rows of %s have no page with the id in %s: give that table a screen with --page first", table, f.stored.column.Name)
 	}
@@ -79,6 +83,9 @@ func (r *resource) avoidTitleOfParent(under []name) {
 
 // pageOf finds the page that --page has given to the rows of a table, whose list has a route. It returns nil if there is none.
 func (app *application) pageOf(route string, table name) *parentPage {
+	if parent := app.records[table]; parent.hasPage && app.claims[rowPage(table)] != "" {
+		return &parentPage{One: cmp.Or(parent.singular, table.singular()), Many: table}
+	}
 	for c := range app.claims {
 		parameter, isBelow := strings.CutPrefix(string(c), strings.TrimSuffix(string(pageRoute(route+"/{")), `"`))
 		one, isID := strings.CutSuffix(parameter, `_id}"`)

@@ -43,8 +43,9 @@ func (f *field) resolve(tables schema) error {
 		return fmt.Errorf("the table %s needs a column id of the type text to be referred to", t.Table)
 	case t.label == nil || t.shown().isBool():
 		return fmt.Errorf("the table %s has no column by which users could choose a row: give it a column name", t.Table)
-	case t.Table == f.of.Many && !f.IsOptional:
-		return fmt.Errorf("the first row would have nothing to refer to: write '%s:references:%s?'", f.Name, t.Table)
+	case (t.Table == f.of.Many || f.closesCircle()) && !f.IsOptional:
+		return fmt.Errorf("the first row would have nothing to refer to: write '%s%s:references:%s?'",
+			textIf(f.of.parent != nil, string(f.of.Slice)+"."), f.Name, t.Table)
 	case f.StaysInTeam() && !id.hasTeamKey:
 		return fmt.Errorf("a reference within a team needs a key that %s lacks: "+
 			`add a migration with "CREATE UNIQUE INDEX %[1]s_in_team ON %[1]s (team_id, id);"`, t.Table)
@@ -53,7 +54,29 @@ func (f *field) resolve(tables schema) error {
 			"leave out --shared and --admin, or generate %[1]s with one of them", t.Table, f.of.Root().Many)
 	}
 	t.Alias = f.of.freeAlias(string(f.Name[:1]))
+	if f.IsAdded { // the owner or another branch may have given that letter to another table
+		t.Alias = string(f.Name) + "_row"
+	}
 	return nil
+}
+
+// closesCircle reports whether an added field refers to another table whose rows need one of the resource, as an invoice needs a customer.
+func (f *field) closesCircle() bool {
+	own := string(f.of.Root().Many)
+	return f.IsAdded && f.IsReference() && string(f.Target.Table) != own && f.of.tables.needs(string(f.Target.Table), own)
+}
+
+// needs reports whether a row of a table needs one of another, for a required column or for its label. visited are the tables that lead to it.
+func (s schema) needs(table, other string, visited ...string) bool {
+	return table == other || !slices.Contains(visited, table) && slices.ContainsFunc(s[table], func(c column) bool {
+		return c.refersTo != "" && s.isNeeded(table, c) && s.needs(c.refersTo, other, append(slices.Clip(visited), table)...)
+	})
+}
+
+// isNeeded reports whether a row without a value in a column cannot be stored, or cannot be chosen.
+func (s schema) isNeeded(table string, c column) bool {
+	label := s.label(table)
+	return c.isRequired || label != nil && c.name == label[0].name
 }
 
 // checkTeam refuses a reference that would show a team's rows to others, or a user's rows to a team.
@@ -76,6 +99,9 @@ func (f *field) checkTeam(tables schema) error {
 func (f *field) StaysInTeam() bool {
 	return f.of.IsTeam && (f.Target.Table == f.of.Root().Many || f.of.tables.isPerTeam(string(f.Target.Table)))
 }
+
+// HasTeamKey reports whether both databases refuse a reference to another team's row. SQLite cannot add such a key to a table.
+func (f *field) HasTeamKey() bool { return f.StaysInTeam() && !f.IsAdded }
 
 // joinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
 // must not read another owner's row, which the foreign key permits. The foreign key of a reference within a team includes the team.

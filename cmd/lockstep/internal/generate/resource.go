@@ -19,6 +19,9 @@ type resource struct {
 	HasHistory bool
 	Existing   *existingTable // nil if the resource has a migration
 	tables     schema         // of the application, with this table
+	title      *field         // nil if the schema decides
+	// isRecorded is true if the application has the resource. Rules for new names then do not apply, which may be later than it is.
+	isRecorded bool
 
 	// Only lines have these.
 	parent *resource
@@ -26,21 +29,22 @@ type resource struct {
 }
 
 func planResource(app *application, request request) (addition, error) {
-	migrations, err := readMigrations(app.folder, app.pending...)
+	migrations, err := app.readTables(request.IsTeam || app.hasTeams())
 	if err != nil {
 		return addition{}, err
 	}
 	if request.table != "" {
 		return planExisting(app, request, migrations)
 	}
-	for table, title := range app.titles {
-		migrations.tables[table].change(title, func(c *column) { c.isTitle = true })
+	_, hasTable := migrations.tables[string(request.name)]
+	if hasTable {
+		request = request.withAddedOf(app.records[request.name])
 	}
-	if request.IsTeam || app.hasTeams() {
-		migrations.tables.markTeams()
+	r := app.resourceFor(request, maps.Clone(migrations.tables))
+	if err := r.checkNames(); err != nil {
+		return addition{}, err
 	}
-	r, err := newResource(app, request, maps.Clone(migrations.tables))
-	if err != nil {
+	if err := r.define(app, request); err != nil {
 		return addition{}, err
 	}
 	if err := r.checkStored(migrations); err != nil {
@@ -49,11 +53,10 @@ func planResource(app *application, request request) (addition, error) {
 	if err := r.checkHistoryTables(); err != nil {
 		return addition{}, err
 	}
-	_, hasTable := migrations.tables[string(r.Many)]
 	if err := app.checkTeamPage(request); err != nil && !hasTable { // the routes below an earlier page are its tabs
 		return addition{}, err
 	}
-	files, err := r.render(r, "resource", "resource")
+	added, err := app.additionOf(r, request)
 	if err != nil {
 		return addition{}, err
 	}
@@ -61,72 +64,104 @@ func planResource(app *application, request request) (addition, error) {
 	if hasTable {
 		notes = append(notes, r.notesOnStored(migrations)...)
 	} else { // "make dev" applies a migration as soon as it exists, so it is the last file
-		files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
+		added.files = append(added.files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	}
-	for _, f := range r.allReferences() {
-		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
-		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
-	}
-	if app.hasTeams() && !r.IsTeam {
-		namesUsers := slices.ContainsFunc(r.tablesOf(r.allReferences()), func(t target) bool { return t.Table == "users" })
-		notes = append(notes, "Without --team, these rows belong to no team."+textIf(namesUsers, " Their form shows the members of ALL teams."))
-	}
-	notes = append(notes, r.notesOnTablesWithoutKey()...)
+	notes = append(notes, r.notesOnFields(r.allFields())...)
 	if r.HasHistory {
 		notes = append(notes, "The history has the changes that pass Rows, and none of other programs. Deleted rows can be restored for 30 days.")
-	}
-	if len(r.Files()) > 0 {
-		notes = append(notes, "Files are kept in the folder data/files. FILE_STORE names another one or a bucket, and a deployed site on PostgreSQL needs it.")
 	}
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
-	return addition{files: files, feature: r.goPackage, path: r.wayTo(r.Path(), r.Many), notes: notes}, nil
+	added.notes = notes
+	return added, nil
 }
 
-func newResource(app *application, request request, tables schema) (*resource, error) {
-	r := &resource{access: request.access, goPackage: app.packageFor(request.name), Many: request.name, tables: tables}
-	r.HasPage, r.HasHistory = request.hasPage, request.hasHistory
-	r.One = cmp.Or(request.singular, r.Many.singular())
-	if err := r.checkNames(); err != nil {
-		return nil, err
+// resourceFor returns the resource of a request, still without fields.
+func (app *application) resourceFor(request request, tables schema) *resource {
+	return &resource{
+		access: request.access, goPackage: app.packageFor(request.name), tables: tables,
+		One: cmp.Or(request.singular, request.name.singular()), Many: request.name, HasPage: request.hasPage, HasHistory: request.hasHistory,
 	}
-	var fields []*field
-	for _, typed := range request.fields {
-		f, err := r.addField(typed)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", typed, err)
-		}
-		fields = append(fields, f)
+}
+
+// additionOf returns the code and the record of a new resource.
+func (app *application) additionOf(r *resource, request request) (addition, error) {
+	files, err := r.files()
+	if err != nil {
+		return addition{}, err
+	}
+	record, err := app.newRecord(r, request, files)
+	return addition{files: files, record: record, feature: r.goPackage, path: r.wayTo(r.Path(), r.Many)}, err
+}
+
+func (r *resource) files() ([]file, error) {
+	return r.render(r, "resource", cmp.Or(textIf(r.Existing != nil, "existing"), "resource"))
+}
+
+// define gives the resource the fields and the tabs of a request, and puts its tables into its schema.
+func (r *resource) define(app *application, request request) error {
+	fields, err := r.addFields(request.fields, false)
+	if err != nil {
+		return err
 	}
 	if len(r.Inputs()) == 0 {
-		return nil, fmt.Errorf("files and lines cannot name a row of %s in its list: add a field like name:string", r.Many)
+		return fmt.Errorf("files and lines cannot name a row of %s in its list: add a field like name:string", r.Many)
 	}
-	if err := app.checkNotExisting(r, fields); err != nil {
-		return nil, err
+	if err := app.checkNotExisting(r, fields); err != nil && !r.isRecorded {
+		return err
 	}
-	tables.apply(string(r.migration()))
-	if r.IsTeam {
-		tables.markTeams()
-	}
+	r.follow(r.migration())
 	r.avoidTitleOfParent(request.under)
-	for i, f := range fields {
+	stored := schema{}
+	for _, part := range r.withLines() { // no added field takes the place of a title
+		part.title, stored[string(part.Many)] = part.Title(), r.tables[string(part.Many)]
+	}
+	added, err := r.addFields(request.added, true)
+	if err != nil {
+		return err
+	}
+	r.follow(r.migrationOf(added, stored))
+	for _, part := range r.withLines() {
+		part.markTitle(app.titles[string(part.Many)])
+	}
+	for _, f := range slices.Concat(fields, added) {
 		if !f.IsReference() {
 			continue
 		}
-		if err := f.resolve(tables); err != nil {
-			return nil, fmt.Errorf("%s: %w", request.fields[i], err)
+		if err := f.resolve(r.tables); err != nil {
+			return fmt.Errorf("%s: %w", f.typed, err)
 		}
 	}
 	if err := r.checkSeenFields(); err != nil {
-		return nil, err
+		return err
 	}
 	for _, reference := range request.under {
 		if err := r.placeUnder(app, reference); err != nil {
-			return nil, fmt.Errorf("--under %s: %w", reference, err)
+			return fmt.Errorf("--under %s: %w", reference, err)
 		}
 	}
-	return r, nil
+	return nil
+}
+
+// follow applies a migration of the resource to its schema.
+func (r *resource) follow(migration []byte) {
+	r.tables.apply(string(migration))
+	if r.IsTeam {
+		r.tables.markTeams()
+	}
+	r.describeColumns()
+}
+
+// markTitle lets references to the table show the column that its code has as the title, or else the title of the first command.
+func (r *resource) markTitle(inCode string) {
+	columns := r.tables[string(r.Many)]
+	if !columns.has(inCode) {
+		inCode = string(r.Title().Column())
+	}
+	for i := range columns {
+		columns[i].isTitle = columns[i].name == inCode
+	}
 }
 
 // historyTables have the changes and the deleted rows of all resources with --history.
@@ -173,32 +208,55 @@ func (r *resource) checkNames() error {
 	return nil
 }
 
-// addField adds a field to the resource, or to its lines.
-func (r *resource) addField(typed string) (*field, error) {
-	slice, typed, isOfLine := cutLines(typed)
-	f, err := parseField(typed)
+// addFields adds fields to the resource, or to its lines, and returns them.
+func (r *resource) addFields(typedFields []string, isAdded bool) ([]*field, error) {
+	var fields []*field
+	for _, typed := range typedFields {
+		f, err := r.parseOwnField(typed)
+		if err == nil {
+			f.IsAdded = isAdded
+			err = f.of.admit(f)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", typed, err)
+		}
+		fields = append(fields, f)
+	}
+	return fields, nil
+}
+
+// parseOwnField reads a field of the resource, or of its lines.
+func (r *resource) parseOwnField(typed string) (*field, error) {
+	slice, rest, isOfLine := cutLines(typed)
+	f, err := parseField(rest)
 	if err != nil {
 		return nil, err
 	}
-	f.of = r
+	f.of, f.typed = r, typed
 	if isOfLine {
-		if f.of, err = r.linesNamed(slice); err != nil {
-			return nil, err
-		}
-		if err := f.of.checkLineField(f); err != nil {
-			return nil, err
+		f.of, err = r.linesNamed(slice)
+	}
+	return f, err
+}
+
+// admit appends a field, unless the resource cannot have it.
+func (r *resource) admit(f *field) error {
+	if r.parent != nil {
+		if err := r.checkLineField(f); err != nil {
+			return err
 		}
 	}
-	if err := f.of.checkField(f); err != nil {
-		return nil, err
+	if err := r.checkField(f); err != nil {
+		return err
 	}
-	f.of.Fields = append(f.of.Fields, f)
-	return f, nil
+	r.Fields = append(r.Fields, f)
+	return nil
 }
 
 func (r *resource) checkField(f *field) error {
 	instead := fmt.Sprintf("choose another name, such as %s_%s", r.One, f.Name)
 	switch {
+	case r.Root().isRecorded:
 	case isKeyword(string(f.Column())):
 		return fmt.Errorf("%q is a keyword of SQL: %s", f.Name, instead)
 	case slices.Contains(standardColumns, string(f.Name)) && (!r.IsTeam || f.Column() != "owner_id"):
@@ -284,6 +342,9 @@ func (r *resource) Title() *field {
 	if r.Existing != nil {
 		return r.Existing.title
 	}
+	if r.title != nil {
+		return r.title
+	}
 	label := r.tables.label(string(r.Many))
 	i := slices.IndexFunc(r.Inputs(), func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
 	return r.Inputs()[max(i, 0)]
@@ -301,56 +362,6 @@ func (r *resource) Listed() []*field {
 
 // Sorted returns the fields by which the list can sort.
 func (r *resource) Sorted() []*field { return r.fieldsWhere((*field).IsSorted) }
-
-// tablesOf returns the resource's own tables, and those that the labels of some references read, each once.
-func (r *resource) tablesOf(references []*field) []target {
-	var followed []target
-	for _, own := range r.withLines() {
-		followed = append(followed, target{Table: own.TableName(), Scope: r.Scope()})
-	}
-	for _, f := range references {
-		for _, table := range append([]string{string(f.Target.Table)}, f.Target.reads()...) {
-			if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == name(table) }) {
-				followed = append(followed, target{Table: name(table), Scope: r.tables[table].scope()})
-			}
-		}
-	}
-	return followed
-}
-
-// notesOnTablesWithoutKey tells the developer which tables cause reads for all owners or teams, and how to avoid those reads.
-func (r *resource) notesOnTablesWithoutKey() []string {
-	if r.Scope() == nil {
-		return nil
-	}
-	group := "owner"
-	if r.IsTeam {
-		group = "team"
-	}
-	var notes []string
-	for _, t := range r.tablesOf(r.allReferences()) {
-		if t.Scope != nil {
-			continue
-		}
-		change := "Each change of the table " + string(t.Table)
-		remedy := fmt.Sprintf("give each %s separate %s, or store the label", group, t.Table.Words())
-		if t.Table == "users" {
-			change += ", such as a registration,"
-			remedy = "store the user's name"
-		}
-		parts := "lists"
-		if !slices.ContainsFunc(r.tablesOf(r.References()), func(listed target) bool { return listed.Table == t.Table }) {
-			parts = "dialogs"
-		}
-		notes = append(notes,
-			fmt.Sprintf("%s reads the open %s of %s again for ALL %ss.", change, parts, r.Many.Words(), group),
-			fmt.Sprintf("  If that happens often, %s in each %s.", remedy, r.One.Words()))
-	}
-	if notes == nil {
-		return nil
-	}
-	return append(notes, `  Lockstep's docs/reference/generate.md has the steps, under "Tables without a key".`)
-}
 
 func (r *resource) fieldsWhere(keep func(*field) bool) []*field {
 	return slices.DeleteFunc(slices.Clone(r.Fields), func(f *field) bool { return !keep(f) })

@@ -38,7 +38,7 @@ func (f *field) Sample(n string) sample {
 // test replaces NN with the number of a row.
 func (f *field) Fixture() string {
 	switch {
-	case f.Target.Table == f.of.Many:
+	case f.IsLeftEmpty():
 		return "NULL"
 	case f.IsReference() && f.IsUnique:
 		return "'rNN'"
@@ -47,6 +47,9 @@ func (f *field) Fixture() string {
 	}
 	return f.expand(cmp.Or(f.kind.fixture, f.kind.sample).SQL)
 }
+
+// IsLeftEmpty reports whether the tests give a reference no value, because it would need a further row in the table that they count.
+func (f *field) IsLeftEmpty() bool { return f.Target.Table == f.of.Many || f.closesCircle() }
 
 // Typed returns the fields whose values users type.
 func (r *resource) Typed() []*field {
@@ -58,18 +61,18 @@ func (r *resource) Searched() []*field { return r.fieldsWhere((*field).isSearche
 
 // Unique returns the unique fields to which the test's form gives a value.
 func (r *resource) Unique() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.IsUnique && f.Target.Table != r.Many })
+	return r.fieldsWhere(func(f *field) bool { return f.IsUnique && !f.IsLeftEmpty() })
 }
 
 // Foreign returns the fields that refer to another table.
 func (r *resource) Foreign() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Root().Many })
+	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Root().Many && !f.IsLeftEmpty() })
 }
 
 // Stored returns the SQL that is true for a column after the test has filled in its field with the sample 31.
 func (f *field) Stored() string {
 	switch {
-	case f.Target.Table == f.of.Many:
+	case f.IsLeftEmpty():
 		return string(f.Column()) + " IS NULL"
 	case f.IsReference(), f.IsFile():
 		return string(f.Column()) + " IS NOT NULL"
@@ -79,7 +82,7 @@ func (f *field) Stored() string {
 
 // Private returns the fields that refer to another table whose rows are not all offered.
 func (r *resource) Private() []*field {
-	return r.fieldsWhere(func(f *field) bool { return (f.Target.Scope != nil || f.IsMember()) && f.Target.Table != r.Many })
+	return r.fieldsWhere(func(f *field) bool { return (f.Target.Scope != nil || f.IsMember()) && !f.IsLeftEmpty() })
 }
 
 // Recursive returns the fields that refer to the resource's own table.
@@ -125,10 +128,9 @@ func (r *resource) insertParents(p parent, fields []*field, filled ...string) []
 			return
 		}
 		filled = append(filled, table)
-		label := r.tables.label(table)
 		var names, values []string
 		for _, c := range r.tables[table] {
-			if !c.isRequired && !c.isTeam && c.name != "id" && (label == nil || c.name != label[0].name) {
+			if !r.tables.isNeeded(table, c) && !c.isTeam && c.name != "id" {
 				continue
 			}
 			if c.name != "owner" && !c.isTeam {

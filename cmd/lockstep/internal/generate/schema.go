@@ -31,12 +31,13 @@ type column struct {
 	refersTo   string // a table, or ""
 	isRequired bool   // an INSERT must give it a value
 	isNullable bool   // it lacks NOT NULL
-	isString   bool   // it has the index that a field of the type string gets
-	isEnum     bool   // it has the index that an enum gets
+	isString   bool   // a record says so, or it has the index that a field of the type string gets
+	isEnum     bool   // a record says so, or it has the index that an enum gets
+	isAdded    bool   // by --add, as a record says
 	isTitle    bool   // its field in the application's code has the fieldtag title
 	isTeam     bool   // it has the team of its row; markTeams sets it
 	hasTeamKey bool   // with team_id, it is a foreign key, or a unique key if it is the id
-	unit       string // "cents" if its line ends with that comment
+	unit       string // "cents" if a record says so, or if its line ends with that comment
 
 	refersToOwned bool // the rows of refersTo have owners; only label sets it
 }
@@ -60,7 +61,7 @@ var (
 var (
 	downSection  = regexp.MustCompile(`(?is)--\s*\+goose\s+down\b.*`)
 	ignoredSQL   = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?\*/|'[^']*'|["\x{FEFF}]`)
-	postgresLine = regexp.MustCompile(`(?m)^-- postgres: (CREATE INDEX .*;)`)
+	postgresLine = regexp.MustCompile(`(?m)^-- postgres: ((?:CREATE|DROP) INDEX .*;)`)
 	centsComment = regexp.MustCompile(`(?m)([,;]?) -- cents\r?$`)
 	parentheses  = regexp.MustCompile(`\([^()]*\)`)
 )
@@ -236,6 +237,9 @@ func (cs columns) change(name string, change func(*column)) {
 		}
 	}
 }
+
+// standardType returns the name that the kinds have for the column's type.
+func (c column) standardType() string { return cmp.Or(sqlSynonyms[c.sqlType], c.sqlType) }
 
 func (c column) isBool() bool { return strings.HasPrefix(c.sqlType, "bool") }
 

@@ -122,3 +122,11 @@ func WithUnixLines(content []byte) []byte {
 	}
 	return bytes.ReplaceAll(content, []byte("\r\n"), []byte("\n"))
 }
+
+// WithLineEndsOf gives a text with Unix lines the line ends that most lines of another text have.
+func WithLineEndsOf(other, text []byte) []byte {
+	if 2*bytes.Count(other, []byte("\r\n")) <= bytes.Count(other, []byte("\n")) || IsBinary(text) {
+		return text
+	}
+	return bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
+}

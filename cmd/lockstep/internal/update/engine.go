@@ -67,7 +67,7 @@ func (pl planner) dropEdits(ctx context.Context, c change) (_ change, err error)
 	if c.next == nil {
 		return c.write(removed, nil), nil
 	}
-	return c.write(updated, withLineEndsOf(c.own, c.next)), nil
+	return c.write(updated, starter.WithLineEndsOf(c.own, c.next)), nil
 }
 
 // engineReport has the developer's code that does not reach package table.

@@ -93,7 +93,7 @@ func withFeatureList(code, old, next []byte, hasTeams bool) []byte {
 	from, _ := featureListIn(old)
 	to, _ := featureListIn(next)
 	if comment := list.comment(); comment != nil && from.FuncDecl != nil && to.FuncDecl != nil && bytes.Equal(starter.WithUnixLines(comment), from.comment()) {
-		edits = append(edits, edit{list.Doc.Pos(), list.Pos(), string(withLineEndsOf(code, to.comment()))})
+		edits = append(edits, edit{list.Doc.Pos(), list.Pos(), string(starter.WithLineEndsOf(code, to.comment()))})
 	}
 	slices.SortStableFunc(edits, func(a, b edit) int { return int(b.from - a.from) })
 	for _, e := range edits {

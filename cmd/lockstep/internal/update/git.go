@@ -11,12 +11,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/merge"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
 // The labels of the markers around a conflict.
 const (
-	ownLabel = "yours"
+	ownLabel = merge.OwnLabel
 	oldLabel = "old starter"
 	newLabel = "new starter"
 )
@@ -70,7 +71,7 @@ func (r repository) commitsOf(ctx context.Context, name string) ([]string, error
 
 // filesWithMarkers returns the files that have a conflict of an update.
 func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
-	return r.filesThatMatch(ctx, "^>>>>>>> "+newLabel, ".", ":!vendor")
+	return r.filesThatMatch(ctx, "^>>>>>>> ("+newLabel+"|"+merge.NextLabel+")", ".", ":!vendor")
 }
 
 // filesThatMatch returns the files among some paths in which a line matches an extended regular expression.
@@ -168,7 +169,7 @@ func (r repository) markUnmerged(ctx context.Context, c change) error {
 		if content == nil {
 			continue
 		}
-		id, err := r.run(ctx, withLineEndsOf(c.own, starter.WithUnixLines(content)), "hash-object", "-w", "--stdin", "--path", c.name)
+		id, err := r.run(ctx, starter.WithLineEndsOf(c.own, starter.WithUnixLines(content)), "hash-object", "-w", "--stdin", "--path", c.name)
 		if err != nil {
 			return err
 		}

@@ -7,12 +7,10 @@ import (
 	"go/scanner"
 	"go/token"
 	"strings"
-
-	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
-// merge returns a text with the changes of both sides. Unless it is clean, it has Git's markers.
-func merge(ctx context.Context, git repository, name string, v versions) (content []byte, isClean bool, err error) {
+// mergeWithGit returns a text with the changes of both sides. Unless it is clean, it has Git's markers.
+func mergeWithGit(ctx context.Context, git repository, name string, v versions) (content []byte, isClean bool, err error) {
 	content, isClean, err = git.mergeFile(ctx, v)
 	if err != nil || !strings.HasSuffix(name, ".go") {
 		return content, isClean, err
@@ -57,12 +55,4 @@ func unaligned(code []byte) []byte {
 		copied = start
 	}
 	return result
-}
-
-// withLineEndsOf gives a text with Unix lines the line ends that most lines of another text have.
-func withLineEndsOf(other, text []byte) []byte {
-	if 2*bytes.Count(other, []byte("\r\n")) <= bytes.Count(other, []byte("\n")) || starter.IsBinary(text) {
-		return text
-	}
-	return bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
 }

@@ -200,7 +200,7 @@ func (pl planner) moveFiles(m *move, code, data map[string][]byte) error {
 func inPackageSite(code, todaysMain []byte) []byte {
 	code = mainClause.ReplaceAll(code, []byte("${1}site${2}"))
 	if head := headOfTodaysMain.Find(todaysMain); head != nil {
-		code = headOfMain.ReplaceAllLiteral(code, withLineEndsOf(code, head))
+		code = headOfMain.ReplaceAllLiteral(code, starter.WithLineEndsOf(code, head))
 	}
 	return code
 }

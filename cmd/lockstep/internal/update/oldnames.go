@@ -57,7 +57,7 @@ func (pl planner) planOldNames(isMoving bool) ([]change, error) {
 		if own, err := pl.app.read(name); err != nil {
 			changes = append(changes, c.write(created, code))
 		} else if !bytes.Equal(starter.WithUnixLines(own), code) {
-			changes = append(changes, c.write(updated, withLineEndsOf(own, code)))
+			changes = append(changes, c.write(updated, starter.WithLineEndsOf(own, code)))
 		}
 	}
 	return changes, nil

@@ -14,13 +14,14 @@ import (
 
 // plan is all that an update does.
 type plan struct {
-	changes  []change
-	requires []string // arguments for "go get"
-	repairs  []starter.Repair
-	isFirst  bool   // the application has no record yet
-	parts    []part // for the records
-	engine   engineReport
-	move     move
+	changes   []change
+	requires  []string // arguments for "go get"
+	repairs   []starter.Repair
+	isFirst   bool   // the application has no record yet
+	parts     []part // for the records
+	resources resourcePlan
+	engine    engineReport
+	move      move
 }
 
 // outcome is the word with which the output names a change.
@@ -166,7 +167,7 @@ func (pl planner) combine(ctx context.Context, c change) (change, error) {
 	case isPristine && c.next == nil:
 		return c.write(removed, nil), nil
 	case isPristine:
-		return c.write(updated, withLineEndsOf(c.own, c.next)), nil
+		return c.write(updated, starter.WithLineEndsOf(c.own, c.next)), nil
 	case bytes.Equal(own, c.next):
 		return c, nil
 	case pl.isReplacedByLibrary(c.source):
@@ -175,11 +176,11 @@ func (pl planner) combine(ctx context.Context, c change) (change, error) {
 		c.outcome, c.reason = conflict, "it is not a text in UTF-8, so it stays as it is"
 		return c, nil
 	}
-	content, isClean, err := merge(ctx, pl.app.git, c.name, versions{old: c.old, own: own, next: c.next})
+	content, isClean, err := mergeWithGit(ctx, pl.app.git, c.name, versions{old: c.old, own: own, next: c.next})
 	if err != nil {
 		return c, err
 	}
-	content = withLineEndsOf(c.own, content)
+	content = starter.WithLineEndsOf(c.own, content)
 	if isClean {
 		return c.write(merged, content), nil
 	}
@@ -229,7 +230,7 @@ func (p plan) files(moved map[string][]byte) ([]file, error) {
 			files = append(files, file{name, contents[name]})
 		}
 	}
-	files = append(files, removals...)
+	files = slices.Concat(files, removals, p.resources.records)
 	if len(p.engine.dropped) > 0 {
 		files = append(files, file{editsFile, p.engine.edits})
 	}

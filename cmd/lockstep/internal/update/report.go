@@ -12,7 +12,7 @@ const (
 	// finishCommand ends with the update, which fails if a file that no compiler reads still has markers.
 	finishCommand = "go mod tidy && go fmt ./... && make test && go tool lockstep update && git add ."
 
-	howToResolve = `Edit each place from "<<<<<<< ` + ownLabel + `" to ">>>>>>> ` + newLabel + `", so that it has the changes of both sides`
+	howToResolve = `Edit each place from "<<<<<<< ` + ownLabel + `" to ">>>>>>>", so that it has the changes of both sides`
 	howToFinish  = "When you have corrected that, run this, and commit: " + finishCommand
 	howToUndo    = "To return to your last commit, also in go.mod, run: git restore --source=HEAD --staged --worktree ."
 
@@ -21,7 +21,7 @@ const (
 )
 
 func (p plan) String() string {
-	return p.listChanges() + p.listRepairs() + p.engine.String() + p.move.String()
+	return p.listChanges() + p.resources.listSkipped() + p.listRepairs() + p.engine.String() + p.move.String()
 }
 
 // listChanges returns a line for each file and each requirement.

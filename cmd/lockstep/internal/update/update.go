@@ -10,7 +10,7 @@
 // (oldnames.go). It loses its copy of the engine of the lists (engine.go), and can get a third starter in its place (aliases.go).
 //
 // The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
-// (merge.go). It then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
+// (merge.go). Generated resources have records of their own (resources.go). It then writes all, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
 //
 // docs/reference/update.md describes the result.
 package update
@@ -33,7 +33,7 @@ import (
 )
 
 const usage = `usage:
-  lockstep update [--dry-run]   merges the changes of the installed starter into the application in this folder
+  lockstep update [--dry-run]   merges the changes of the installed starter and generator into the application in this folder
 
 flags:
   --dry-run   prints what the command would do, and changes nothing`
@@ -87,14 +87,20 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 	if parts, err = app.withAliases(ctx, parts, today.Aliases); err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(parts, part.hasChanged) {
-		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
-		return err
-	}
-	p, err := app.plan(ctx, parts, move)
+	resources, err := app.planResources(ctx)
 	if err != nil {
+		return fmt.Errorf("nothing has changed, because the generated resources cannot be read: %w", err)
+	}
+	p := plan{}
+	if slices.ContainsFunc(parts, part.hasChanged) {
+		if p, err = app.plan(ctx, parts, move); err != nil {
+			return err
+		}
+	} else if len(resources.records) == 0 {
+		_, err := fmt.Fprintf(stdout, "The files are up to date with the starter of the installed Lockstep.\n%s", resources.listSkipped())
 		return err
 	}
+	p.resources, p.changes = resources, append(p.changes, resources.changes...)
 	misnamed, err := app.misnamedMigrations()
 	if err != nil {
 		return err

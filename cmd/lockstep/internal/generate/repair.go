@@ -1,0 +1,102 @@
+package generate
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/catalog"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/merge"
+)
+
+// Repair is a resource that today's generator renders otherwise than its record has it.
+type Repair struct {
+	Folder         string // of its code
+	Old, Own, Next merge.Files
+	Record         map[string][]byte // the files of the record that change, by their paths; nil for one that goes
+	Problem        error             // why the resource cannot get its repairs; only Folder is set then
+}
+
+// Repairs returns what "lockstep update" merges into the resources of the application in a folder. It changes nothing.
+func Repairs(folder string) ([]Repair, error) {
+	if definitions, err := readDefinitions(folder); err != nil || len(definitions) == 0 { // the application may have an earlier layout
+		return nil, err
+	}
+	app, err := readApplication(folder)
+	if err != nil {
+		return nil, err
+	}
+	m, err := app.readTables(app.hasTeams())
+	if err != nil {
+		return nil, err
+	}
+	var repairs []Repair
+	for _, resource := range slices.Sorted(maps.Keys(app.records)) {
+		repair, err := app.planRepair(app.records[resource], m.tables)
+		if err != nil {
+			repair = Repair{Folder: app.packageFor(resource).folder(), Problem: err}
+		}
+		if repair.Folder != "" {
+			repairs = append(repairs, repair)
+		}
+	}
+	return repairs, nil
+}
+
+// planRepair returns the zero Repair if a resource is up to date.
+func (app *application) planRepair(definition request, tables schema) (Repair, error) {
+	folder := app.packageFor(definition.name).folder()
+	own := app.filesIn(folder)
+	if len(own) == 0 {
+		return Repair{}, fmt.Errorf("you have deleted or moved it: move it back, or delete %s too", recordFolder(definition.name))
+	}
+	if definition.table == "" {
+		if err := app.checkRecord(definition, tables); err != nil {
+			return Repair{}, err
+		}
+	}
+	old, err := app.readRendering(definition.name)
+	if err != nil {
+		return Repair{}, err
+	}
+	r, today, err := app.renderAgain(definition, tables, old.catalog)
+	if err != nil {
+		return Repair{}, fmt.Errorf("%s needs a correction: %w", definitionFile(definition.name), err)
+	}
+	// The owner may have corrected the definition. With the one of the old files, the difference has only the generator's changes.
+	next := sourcesOf(today)
+	if earlier, err := parseDefinition(old.definition); err == nil {
+		if _, files, err := app.renderAgain(earlier, tables, old.catalog); err == nil { // it can name a table that was renamed
+			next = sourcesOf(files)
+		}
+	}
+	if maps.EqualFunc(old.files, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
+		return Repair{}, nil
+	}
+	record, err := app.replaceRenderings(r, definition, today)
+	repair := Repair{Folder: folder, Old: old.files, Own: own, Next: next, Record: map[string][]byte{}}
+	for _, f := range record {
+		repair.Record[f.name] = f.content
+	}
+	return repair, err
+}
+
+// renderAgain returns a resource that the application has, and its files as the generator writes them today. With --table, it needs the
+// catalog of the record, so that no database has to run, and a column that the table has got since then stays hidden.
+func (app *application) renderAgain(definition request, tables schema, savedCatalog []byte) (*resource, []file, error) {
+	r := app.resourceFor(definition, maps.Clone(tables))
+	r.isRecorded = true
+	var err error
+	if definition.table == "" {
+		err = r.define(app, definition)
+	} else if db, loadErr := catalog.Load(savedCatalog); loadErr != nil {
+		err = fmt.Errorf("the first command had no --table: %w", loadErr)
+	} else {
+		err = r.defineExisting(app, definition, db)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	files, err := r.files()
+	return r, files, err
+}

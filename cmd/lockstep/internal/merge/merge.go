@@ -1,0 +1,171 @@
+// Package merge carries a change of generated code into files that their owner has edited.
+//
+//	for _, f := range merge.Package(old, own, next) {
+//		if len(f.Conflicts) == 0 {
+//			write(f.Name, f.Content)
+//		}
+//	}
+//
+// Generated code consists of lists, such as fields, checks and cells, and both the owner and the generator append to them. Git calls each
+// such pair a conflict. Here, two changes conflict only if they alter the same words of a line, or if one lies within lines that the other
+// has replaced. Alignment and indentation count as no change.
+//
+// merge.go combines the edits that edits.go finds in the lines of line.go. package.go follows a declaration that the owner has moved, and
+// imports.go completes the imports.
+package merge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// The labels of the markers around a conflict.
+const (
+	OwnLabel  = "yours"
+	NextLabel = "new code"
+)
+
+const firstMarker = "<<<<<<< " + OwnLabel + "\n"
+
+// Text returns own with the changes from old to next. Markers enclose each conflict, as after "git merge". Lines end with "\n".
+func Text(old, own, next string) string {
+	return combine(old, own, next, func(own, next string) string {
+		return firstMarker + own + "=======\n" + next + ">>>>>>> " + NextLabel + "\n"
+	})
+}
+
+// PreferOwn is Text, but leaves out each change that conflicts.
+func PreferOwn(old, own, next string) string {
+	return combine(old, own, next, func(own, _ string) string { return own })
+}
+
+// Equal reports whether two texts differ at most in the spaces between their words.
+func Equal(a, b string) bool { return equal(linesOf(a), linesOf(b)) }
+
+// region is a range of the old lines, with the edits of both sides that depend on each other there.
+type region struct {
+	start, end int
+	own, next  []edit
+}
+
+func combine(oldText, ownText, nextText string, conflict func(own, next string) string) string {
+	old := linesOf(oldText)
+	ownEdits, kept := editsOf(old, linesOf(ownText))
+	nextEdits, _ := editsOf(old, linesOf(nextText))
+	var merged strings.Builder
+	done := 0
+	for _, r := range regionsOf(ownEdits, nextEdits) {
+		merged.WriteString(textOf(kept[done:r.start]))
+		own, next := r.apply(kept, r.own), r.apply(old, r.next)
+		if text, ok := r.resolve(old[r.start:r.end], own, next); ok {
+			merged.WriteString(text)
+		} else {
+			merged.WriteString(conflict(textOf(own), textOf(next)))
+		}
+		done = r.end
+	}
+	return merged.String() + textOf(kept[done:])
+}
+
+// regionsOf groups the edits that share a line, that insert at the same place, or of which one inserts within the other.
+func regionsOf(own, next []edit) []region {
+	var single []region
+	for _, e := range own {
+		single = append(single, region{start: e.start, end: e.end, own: []edit{e}})
+	}
+	for _, e := range next {
+		single = append(single, region{start: e.start, end: e.end, next: []edit{e}})
+	}
+	slices.SortStableFunc(single, func(a, b region) int { return cmp.Or(a.start-b.start, a.end-b.end) })
+	var regions []region
+	for _, r := range single {
+		if i := len(regions) - 1; i >= 0 && (r.start < regions[i].end || r.end == regions[i].start) {
+			last := regions[i]
+			regions[i] = region{last.start, max(last.end, r.end), append(last.own, r.own...), append(last.next, r.next...)}
+		} else {
+			regions = append(regions, r)
+		}
+	}
+	return regions
+}
+
+// apply returns the lines that one side has in the region.
+func (r region) apply(old []line, edits []edit) []line {
+	var lines []line
+	done := r.start
+	for _, e := range edits {
+		lines, done = slices.Concat(lines, old[done:e.start], e.lines), e.end
+	}
+	return append(lines, old[done:r.end]...)
+}
+
+// resolve returns the text of the region with the edits of both sides, and reports whether there is one.
+func (r region) resolve(old, own, next []line) (string, bool) {
+	switch {
+	case len(r.own) == 0:
+		return textOf(next), true
+	case len(r.next) == 0, equal(own, next):
+		return textOf(own), true
+	case len(old) == 0:
+		return textOf(joinInsertions(own, next)), true
+	case len(old) == 1 && len(own) == 1 && len(next) == 1:
+		return mergeWords(old[0], own[0], next[0])
+	case len(own) > 0:
+		return "", false
+	}
+	var declarations []line // the owner has removed the region, or has moved its declarations
+	for _, e := range r.next {
+		if len(e.lines) > 0 && !e.insertsDeclarations() {
+			return "", false
+		}
+		declarations = append(declarations, e.lines...)
+	}
+	return textOf(declarations), true
+}
+
+// joinInsertions orders the lines that both sides have inserted at one place. The owner's come first, unless the new lines would then lie
+// in a block that is not theirs.
+func joinInsertions(own, next []line) []line {
+	switch {
+	case contains(own, next):
+		return own
+	case len(own) < len(next) && equal(own, next[:len(own)]):
+		return slices.Concat(own, next[len(own):])
+	case depthOf(next) < 0 && depthOf(own) < 0 && equal(own[len(own)-1:], next[len(next)-1:]): // both have given the line before a block
+		return slices.Concat(own[:len(own)-1], next)
+	case depthOf(next) < 0:
+		return slices.Concat(next, own)
+	}
+	at, least := 0, 0
+	for i, l := range own {
+		if depth := depthOf(own[:i+1]); depth <= least && !l.isComment() { // a comment belongs to the line below it
+			at, least = i+1, depth
+		}
+	}
+	return slices.Concat(own[:at], next, own[at:])
+}
+
+// mergeWords combines two changes of one line, if an unchanged word lies between them.
+func mergeWords(old, own, next line) (string, bool) {
+	words := slices.Clone(own.words)
+	ownHunks := diff(old.bareWords(), own.bareWords())
+	for _, h := range slices.Backward(diff(old.bareWords(), next.bareWords())) {
+		shift, isMade := 0, false
+		for _, other := range ownHunks {
+			switch {
+			case other.end < h.start:
+				shift = other.to - other.end
+			case other.start > h.end:
+			case other.start == h.start && other.end == h.end && slices.Equal(own.bareWords()[other.from:other.to], next.bareWords()[h.from:h.to]):
+				isMade = true
+			default:
+				return "", false
+			}
+		}
+		if !isMade {
+			words = slices.Replace(words, h.start+shift, h.end+shift, next.words[h.from:h.to]...)
+		}
+	}
+	return strings.Join(words, "") + "\n", true
+}
