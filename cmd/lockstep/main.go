@@ -3,7 +3,7 @@
 //	lockstep new MODULE [FOLDER]   creates an application with accounts, a chat and notes
 //	lockstep generate NAME FIELD…  adds a table with a live list and its forms, or an actor with its page
 //	lockstep dev                   runs the application in this folder, and shows each saved change in open pages
-//	lockstep update                merges the repairs of the installed starter into the application in this folder
+//	lockstep update                merges the repairs of the installed Lockstep into the application in this folder
 //
 // It needs no installation. In a clone of the repository:
 //
@@ -27,7 +27,7 @@ const usage = `usage:
   lockstep new MODULE [FOLDER]   creates an application, for example: lockstep new example.com/myapp
   lockstep generate NAME FIELD…  adds a live screen, for example: lockstep generate products name:string price:money
   lockstep dev                   runs the application in this folder, and shows each saved change in open pages
-  lockstep update                merges the repairs of the installed starter into the application in this folder`
+  lockstep update                merges the repairs of the installed Lockstep into the application in this folder`
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -203,13 +203,11 @@ func (e extension) errorWithLines(cause error) error {
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		lines.WriteString(merge.Diff(path.Join(e.folder(), name), string(before[name]), string(after[name])))
 	}
-	lines.WriteString(merge.Diff(definitionFile(e.Many), "", linesOfAdded(e.typed())))
+	lines.WriteString(merge.Diff(definitionFile(e.Many), "", definitionOf(e.fields)))
 	return fmt.Errorf("nothing has changed, because %w\n\n"+
 		"To do this by hand, add the lines that begin with \"+\", and remove those that begin with \"-\":\n\n%s\nThen create %s:\n\n%s\n"+
 		"Finish with \"make test\"", cause, &lines, e.migration.name, e.migration.content)
 }
-
-func (e extension) typed() []string { return each(e.fields, func(f *field) string { return f.typed }) }
 
 // recordFields returns the files of the record that change. The definition keeps the owner's comments.
 func (app *application) recordFields(e extension) ([]file, error) {
@@ -217,8 +215,8 @@ func (app *application) recordFields(e extension) ([]file, error) {
 	if err != nil {
 		return nil, err
 	}
-	lines := strings.TrimRight(string(starter.WithUnixLines(definition)), "\n") + "\n" + linesOfAdded(e.typed())
-	archive, err := archiveOfAdded(e.Many, e.migration, e.typed(), e.before, e.after)
+	lines := strings.TrimRight(string(starter.WithUnixLines(definition)), "\n") + "\n" + definitionOf(e.fields)
+	archive, err := e.archive()
 	return []file{archive, {definitionFile(e.Many), starter.WithLineEndsOf(definition, []byte(lines))}}, err
 }
 
@@ -229,9 +227,9 @@ func (e extension) notesOnStoredRows() []string {
 		switch value := f.valueOfStoredRows(); {
 		case f.IsOptional || !e.altersTableOf(f):
 		case value == "" || value == "''":
-			notes = append(notes, fmt.Sprintf("Stored %s have no %s. Users can still save them, and each new one needs it.", f.of.Many.Words(), f.Name.Words()))
+			notes = append(notes, fmt.Sprintf("In stored %s, %s is empty. Users can still save them, and must fill it in for a new one.", f.of.Many.Words(), f.Name))
 		default:
-			notes = append(notes, fmt.Sprintf("Stored %s get %s as their %s.", f.of.Many.Words(), value, f.Name.Words()))
+			notes = append(notes, fmt.Sprintf("In stored %s, %s is %s.", f.of.Many.Words(), f.Name, value))
 		}
 	}
 	return notes

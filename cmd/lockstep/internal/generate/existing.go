@@ -44,6 +44,7 @@ type existingTable struct {
 	table *catalog.Table
 	key   *catalog.Column
 	title *field
+	named []string // the columns of the command; none means all
 
 	makesKeys bool              // the application assigns the key of a new row
 	filled    map[string]string // SQL, by the name of a column
@@ -69,7 +70,7 @@ func planExisting(app *application, request request, migrations migrations) (add
 	if err := r.defineExisting(app, request, db); err != nil {
 		return addition{}, err
 	}
-	added, err := app.additionOf(r, request)
+	added, err := app.additionOf(r)
 	if err != nil {
 		return addition{}, err
 	}
@@ -245,6 +246,9 @@ func (r *resource) adoptColumns(named []string) error {
 	chosen, err := e.chooseColumns(named)
 	if err != nil {
 		return err
+	}
+	if len(named) > 0 {
+		e.named = namesOf(chosen)
 	}
 	isKeyEntered := e.decideNewKey()
 	if isKeyEntered && !slices.Contains(chosen, e.key) {

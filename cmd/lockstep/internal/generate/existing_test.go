@@ -77,7 +77,7 @@ func TestExistingTableGetsAScreenWithoutAMigration(t *testing.T) {
 		changed := f.files()
 		maps.DeleteFunc(changed, func(name, content string) bool { old, existed := before[name]; return existed && old == content })
 
-		want := filesOf("tracks") + " main.go testdata/tables.sql"
+		want := recordOf("tracks") + filesOf("tracks") + " main.go testdata/tables.sql"
 		if got := strings.Join(slices.Sorted(maps.Keys(changed)), " "); got != want {
 			t.Errorf("changed %s, want %s", got, want)
 		}

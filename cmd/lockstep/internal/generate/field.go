@@ -80,6 +80,17 @@ func (f *field) parseTarget(typed string) (err error) {
 	return err
 }
 
+// argument returns the field as a record has it. It leaves nothing to a default, which a later release may change.
+func (f *field) argument() string {
+	detail := cmp.Or(strings.Join(f.Values, ","), string(f.Target.Table), f.upload.argument())
+	return f.fullName() + ":" + f.kind.name + textIf(detail != "", ":"+detail) + textIf(f.IsUnique, ":"+uniqueWord) + textIf(f.IsOptional, "?")
+}
+
+// fullName returns the field's name, after that of its lines.
+func (f *field) fullName() string {
+	return textIf(f.of.parent != nil, string(f.of.Slice)+".") + string(f.Name)
+}
+
 // IsReference reports whether the field holds the id of a row.
 func (f *field) IsReference() bool { return f.Target.Table != "" }
 

@@ -59,6 +59,11 @@ func filesOf(feature string) string {
 	return strings.ReplaceAll("X.go X.templ X_templ.go X_test.go", "X", "features/"+feature+"/"+feature)
 }
 
+// recordOf returns the names of the files that the first resource has in .lockstep, each with a space after it.
+func recordOf(resource string) string {
+	return strings.ReplaceAll(recordsFolder+"/.gitattributes X/definition X/rendered ", "X", recordsFolder+"/"+resource)
+}
+
 func (f folder) files() map[string]string {
 	files, root := map[string]string{}, os.DirFS(f.path)
 	must(f.t, fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -105,7 +110,7 @@ func TestResourceIsItsFilesAndTwoLines(t *testing.T) {
 		changed := f.files()
 		maps.DeleteFunc(changed, func(name, content string) bool { return before[name] == content })
 
-		want := filesOf("timewindows") + " main.go migrations/21000101000000_time_windows.sql"
+		want := recordOf("time_windows") + filesOf("timewindows") + " main.go migrations/21000101000000_time_windows.sql"
 		if got := strings.Join(slices.Sorted(maps.Keys(changed)), " "); got != want {
 			t.Errorf("changed %s, want %s", got, want)
 		}

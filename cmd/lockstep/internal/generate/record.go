@@ -37,29 +37,26 @@ const addFlag = "--add "
 func recordFolder(resource name) string   { return path.Join(recordsFolder, string(resource)) }
 func definitionFile(resource name) string { return path.Join(recordFolder(resource), "definition") }
 
-// definition returns the text from which parseDefinition makes the request again.
-func (r request) definition() []byte {
+// definition returns the text from which parseDefinition makes a request for the resource.
+func (r *resource) definition() []byte {
 	lines := []string{
 		textIf(r.IsTeam, "--team"), textIf(r.IsShared, "--shared"), textIf(r.IsAdmin, "--admin"),
-		textIf(r.hasPage && !r.hasHistory, "--page"), textIf(r.hasHistory, "--history"),
-		textIf(r.table != "", "--table="+r.table), textIf(r.singular != "", "--singular="+string(r.singular)),
+		textIf(r.HasPage && !r.HasHistory, "--page"), textIf(r.HasHistory, "--history"),
+		textIf(r.Existing != nil, "--table="+string(r.TableName())), "--singular=" + string(r.One),
 	}
-	lines = slices.Concat(lines, each(r.under, func(reference name) string { return "--under=" + string(reference) }), []string{string(r.name)})
-	for _, typed := range r.fields {
-		if r.table == "" { // the name of a column keeps its spaces
-			typed = inOneLine(typed)
-		}
-		lines = append(lines, typed)
-	}
+	lines = slices.Concat(lines, each(r.Under(), func(f *field) string { return "--under=" + string(f.Name) }), []string{string(r.Many)})
 	lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
-	return []byte(definitionHead + strings.Join(lines, "\n") + "\n" + linesOfAdded(r.added))
+	head := definitionHead + strings.Join(lines, "\n") + "\n"
+	if r.Existing != nil {
+		return []byte(head + strings.Join(each(r.Existing.named, func(column string) string { return column + "\n" }), ""))
+	}
+	return []byte(head + definitionOf(r.allFields()))
 }
 
-func linesOfAdded(fields []string) string {
-	return strings.Join(each(fields, func(typed string) string { return addFlag + inOneLine(typed) + "\n" }), "")
+// definitionOf returns the lines of some fields.
+func definitionOf(fields []*field) string {
+	return strings.Join(each(fields, func(f *field) string { return textIf(f.IsAdded, addFlag) + f.argument() + "\n" }), "")
 }
-
-func inOneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // parseDefinition ignores a line that is there twice, as it can be after a merge.
 func parseDefinition(text []byte) (request, error) {
@@ -120,10 +117,9 @@ func readDefinitions(folder string) (map[name]request, error) {
 }
 
 // newRecord returns the files of a resource's first record. It takes the place of one that is left from a deleted resource.
-func (app *application) newRecord(r *resource, definition request, files []file) ([]file, error) {
-	definition.singular = r.One // a later release may know another one
-	record, err := app.replaceRenderings(r, definition, files)
-	record = append(record, file{definitionFile(r.Many), definition.definition()})
+func (app *application) newRecord(r *resource, files []file) ([]file, error) {
+	record, err := app.replaceRenderings(r, files)
+	record = append(record, file{definitionFile(r.Many), r.definition()})
 	if _, statErr := os.Lstat(filepath.Join(app.folder, recordAttributes.name)); statErr != nil {
 		record = append(record, recordAttributes)
 	}

@@ -44,8 +44,7 @@ func (f *field) resolve(tables schema) error {
 	case t.label == nil || t.shown().isBool():
 		return fmt.Errorf("the table %s has no column by which users could choose a row: give it a column name", t.Table)
 	case (t.Table == f.of.Many || f.closesCircle()) && !f.IsOptional:
-		return fmt.Errorf("the first row would have nothing to refer to: write '%s%s:references:%s?'",
-			textIf(f.of.parent != nil, string(f.of.Slice)+"."), f.Name, t.Table)
+		return fmt.Errorf("the first row would have nothing to refer to: write '%s:references:%s?'", f.fullName(), t.Table)
 	case f.StaysInTeam() && !id.hasTeamKey:
 		return fmt.Errorf("a reference within a team needs a key that %s lacks: "+
 			`add a migration with "CREATE UNIQUE INDEX %[1]s_in_team ON %[1]s (team_id, id);"`, t.Table)

@@ -60,15 +60,16 @@ func archiveOf(name string, entries map[string][]byte, folders map[string][]file
 	return file{name, content}, err
 }
 
-// archiveOfAdded returns the archive of one --add.
-func archiveOfAdded(resource name, migration file, fields []string, before, after []file) (file, error) {
-	name := path.Join(recordFolder(resource), addedArchive+strings.TrimSuffix(path.Base(migration.name), ".sql"))
-	return archiveOf(name, map[string][]byte{definitionEntry: []byte(linesOfAdded(fields))}, map[string][]file{beforeEntry: before, filesEntry: after})
+// archive returns the archive of one --add.
+func (e extension) archive() (file, error) {
+	name := path.Join(recordFolder(e.Many), addedArchive+strings.TrimSuffix(path.Base(e.migration.name), ".sql"))
+	entries := map[string][]byte{definitionEntry: []byte(definitionOf(e.fields))}
+	return archiveOf(name, entries, map[string][]file{beforeEntry: e.before, filesEntry: e.after})
 }
 
 // replaceRenderings returns the archive of a resource's files, and a file without content for each other archive, which must go.
-func (app *application) replaceRenderings(r *resource, definition request, files []file) ([]file, error) {
-	entries := map[string][]byte{definitionEntry: definition.definition()}
+func (app *application) replaceRenderings(r *resource, files []file) ([]file, error) {
+	entries := map[string][]byte{definitionEntry: r.definition()}
 	if e := r.Existing; e != nil {
 		var err error
 		if entries[catalogEntry], err = e.db.Save(reachedFrom(e.table)); err != nil {

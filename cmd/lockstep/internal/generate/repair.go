@@ -73,7 +73,7 @@ func (app *application) planRepair(definition request, tables schema) (Repair, e
 	if maps.EqualFunc(old.files, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
 		return Repair{}, nil
 	}
-	record, err := app.replaceRenderings(r, definition, today)
+	record, err := app.replaceRenderings(r, today)
 	repair := Repair{Folder: folder, Old: old.files, Own: own, Next: next, Record: map[string][]byte{}}
 	for _, f := range record {
 		repair.Record[f.name] = f.content

@@ -56,7 +56,7 @@ func planResource(app *application, request request) (addition, error) {
 	if err := app.checkTeamPage(request); err != nil && !hasTable { // the routes below an earlier page are its tabs
 		return addition{}, err
 	}
-	added, err := app.additionOf(r, request)
+	added, err := app.additionOf(r)
 	if err != nil {
 		return addition{}, err
 	}
@@ -86,12 +86,12 @@ func (app *application) resourceFor(request request, tables schema) *resource {
 }
 
 // additionOf returns the code and the record of a new resource.
-func (app *application) additionOf(r *resource, request request) (addition, error) {
+func (app *application) additionOf(r *resource) (addition, error) {
 	files, err := r.files()
 	if err != nil {
 		return addition{}, err
 	}
-	record, err := app.newRecord(r, request, files)
+	record, err := app.newRecord(r, files)
 	return addition{files: files, record: record, feature: r.goPackage, path: r.wayTo(r.Path(), r.Many)}, err
 }
 

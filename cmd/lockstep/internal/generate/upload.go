@@ -43,6 +43,18 @@ func (f *field) parseUpload(typed string) error {
 	return nil
 }
 
+// argument returns what parseUpload reads, or "" for a field that is no file.
+func (u *upload) argument() string {
+	if u == nil {
+		return ""
+	}
+	words := u.accept + textIf(u.accept != "", ",") + u.max
+	for word, tag := range acceptedTags {
+		words = strings.ReplaceAll(words, tag, word)
+	}
+	return words
+}
+
 func (u *upload) tags() string {
 	if u == nil {
 		return ""
