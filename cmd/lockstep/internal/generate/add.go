@@ -32,15 +32,15 @@ type extension struct {
 	migration file
 }
 
-// planFields returns what adds fields to a resource. check returns an error unless the application compiles with some changed files.
-func (app *application) planFields(request request, check func(changed []file) error) (addition, error) {
+// planFields returns what adds fields to a resource.
+func (app *application) planFields(request request, compile compiler) (addition, error) {
 	e, err := app.extend(request)
 	if err != nil {
 		return addition{}, err
 	}
 	changed, notes, err := e.mergeInto(app.filesIn(e.folder()))
 	if err == nil {
-		err = check(changed)
+		err = compile(app, changed)
 	}
 	if err != nil {
 		return addition{}, e.errorWithLines(err)

@@ -56,7 +56,7 @@ func onBothDatabases(t *testing.T, script string, test func(*testing.T, folder))
 func (f folder) adopt(line string) string {
 	f.t.Helper()
 	var out strings.Builder
-	must(f.t, Run(f.path, os.DirFS(filepath.Dir(todaysStarter)), strings.Fields(line), &out))
+	must(f.t, f.run(line, &out))
 	return out.String()
 }
 

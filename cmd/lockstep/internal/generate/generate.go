@@ -64,6 +64,13 @@ type addition struct {
 
 // Run runs the command for the application in a folder. today is the folder _starter. After an error, the folder is as it was.
 func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
+	return run(folder, today, args, stdout, (*application).compile)
+}
+
+// compiler returns an error unless an application compiles with some changed files.
+type compiler func(app *application, changed []file) error
+
+func run(folder string, today fs.FS, args []string, stdout io.Writer, compile compiler) error {
 	request, err := parseArguments(args)
 	if errors.Is(err, flag.ErrHelp) {
 		_, err := fmt.Fprintln(stdout, usage)
@@ -76,7 +83,12 @@ func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	added, err := app.plan(today, request)
+	var added addition
+	if request.isAdding {
+		added, err = app.planFields(request, compile)
+	} else {
+		added, err = app.plan(today, request)
+	}
 	if err != nil {
 		return err
 	}
@@ -89,9 +101,6 @@ func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 
 // plan returns the feature of a request, together with teams if it is the first that needs them.
 func (app *application) plan(today fs.FS, request request) (addition, error) {
-	if request.isAdding {
-		return app.planFields(request, app.compile)
-	}
 	if !request.IsTeam || !app.lacksTeams() {
 		return app.planFeature(today, request)
 	}

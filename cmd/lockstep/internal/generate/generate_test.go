@@ -77,12 +77,26 @@ func (f folder) files() map[string]string {
 	return files
 }
 
+func (f folder) run(line string, out io.Writer) error {
+	return run(f.path, os.DirFS(filepath.Dir(todaysStarter)), strings.Fields(line), out, func(*application, []file) error { return nil })
+}
+
+// replace changes the first place at which a file has a text.
+func (f folder) replace(name, text, replacement string) {
+	f.t.Helper()
+	content := f.files()[name]
+	if !strings.Contains(content, text) {
+		f.t.Fatalf("%s lacks %q:\n%s", name, text, content)
+	}
+	f.write(name, strings.Replace(content, text, replacement, 1))
+}
+
 func (f folder) generate(line string) string {
 	f.t.Helper()
 	var out strings.Builder
 	synctest.Test(f.t, func(t *testing.T) {
 		time.Sleep(time.Until(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)) + f.age)
-		if err := Run(f.path, os.DirFS(filepath.Dir(todaysStarter)), strings.Fields(line), &out); err != nil {
+		if err := f.run(line, &out); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
 	})
@@ -90,11 +104,14 @@ func (f folder) generate(line string) string {
 }
 
 // refuses checks that a command fails with a text, and changes nothing.
-func (f folder) refuses(line, want string) {
+func (f folder) refuses(line string, wants ...string) {
 	f.t.Helper()
 	before := f.files()
-	if err := Run(f.path, os.DirFS(filepath.Dir(todaysStarter)), strings.Fields(line), io.Discard); err == nil || !strings.Contains(err.Error(), want) {
-		f.t.Errorf("%s: got %v, want an error with %q", line, err, want)
+	err := f.run(line, io.Discard)
+	for _, want := range wants {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			f.t.Errorf("%s: got %v, want an error with %q", line, err, want)
+		}
 	}
 	if !maps.Equal(before, f.files()) {
 		f.t.Fatalf("%s has changed the application", line)

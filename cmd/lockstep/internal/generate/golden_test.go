@@ -36,7 +36,12 @@ var goldenCommands = map[string]struct {
 	"team-dialog":       {[]string{firstOfATeam}, "--team calls subject:string customer:references"},
 	"table":             {[]string{"--shared --page --table Artist artists"}, "--shared --table Album albums --under artist"},
 	"table-without-add": {nil, "--admin --table Artist artists"},
-	"actor":             {nil, "--actor auction"},
+	"add": {
+		[]string{"--team customers name:string", "--team calls subject:string customer:references lines.minutes:int"},
+		"--add calls name:string:unique number:int:unique fee:money due:date state:enum:open,done next:references:calls? " +
+			"scan:file lines.billed:bool lines.payer:references:customers parts.item:string",
+	},
+	"actor": {nil, "--actor auction"},
 }
 
 // After a change of a template, run "go test -run Golden -update", and read the difference before you commit it.

@@ -164,7 +164,8 @@ func mergeWords(old, own, next line) (string, bool) {
 			}
 		}
 		if !isMade {
-			words = slices.Replace(words, h.start+shift, h.end+shift, next.words[h.from:h.to]...)
+			after := min(1, len(old.words)-h.end) // the next word is unchanged, but the space before it may be new
+			words = slices.Replace(words, h.start+shift, h.end+shift+after, next.words[h.from:h.to+after]...)
 		}
 	}
 	return strings.Join(words, "") + "\n", true
