@@ -3,6 +3,7 @@ package table_test
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"fmt"
 	"testing"
 	"time"
@@ -58,6 +59,25 @@ func TestRestoreBringsBackEachColumnWithLinesAndFiles(t *testing.T) {
 		want(t, "row", w.text(dump), before)
 		want(t, "file", w.download(w.ada, acme+"/orders/row/boiler/scan"), "plan")
 		want(t, "offered afterwards", w.undoOffers("ada", deletion.ID), 0)
+	})
+}
+
+// A later build has deleted the order, with lines that this one does not know.
+func TestRestoreKeepsLinesThatTheDefLacks(t *testing.T) {
+	withWorkshop(t, func(t *testing.T, w *workshop) {
+		w.exec(`CREATE TABLE order_taxes (id text PRIMARY KEY, order_id text NOT NULL REFERENCES orders, rate text NOT NULL)`)
+		_, err := deleteAs(w, "ada", w.orders, "roof")
+		must(t, err)
+		var kept map[string]any
+		must(t, json.Unmarshal([]byte(w.text(`SELECT content FROM deleted_rows`)), &kept))
+		tax := json.RawMessage(`[{"columns": {"id": {"text": "vat"}, "order_id": {"text": "roof"}, "rate": {"text": "19"}}}]`)
+		kept["lines"] = map[string]any{"order_taxes": tax, "dropped_since": tax}
+		content, err := json.Marshal(kept)
+		must(t, err)
+		w.exec(`UPDATE deleted_rows SET content = $1`, string(content))
+
+		must(t, errorOf(restoreAs(w, "ada", w.orders, "roof")))
+		want(t, "taxes", w.count(`order_taxes WHERE order_id = 'roof' AND rate = '19'`), 1)
 	})
 }
 

@@ -62,7 +62,7 @@ func TestUndoRestoresUpdatedRowsUnlessTheyWereChangedAgain(t *testing.T) {
 		want(t, "rows", s.contactRows(), "a@x/A/low/ b@x/B//2 c@x/Mine/high/30")
 
 		s.exec(`UPDATE contacts SET number = 0 WHERE id = 'a'; UPDATE contacts SET sku = 'C' WHERE id = 'c'`)
-		s.exec(`ALTER TABLE contacts ADD COLUMN phone text`)
+		s.exec(`ALTER TABLE contacts ADD COLUMN phone text; ALTER TABLE contacts ADD COLUMN tier text NOT NULL DEFAULT 'basic'`)
 		page.Form("#import form").Press("#import-undo")
 		page.WaitText("#import-status", "Took back 4 rows")
 		want(t, "rows after a second undo", s.contactRows(), "a@x/A/low/0 b@x/B//2 c@x/C/low/3")
@@ -152,5 +152,15 @@ func TestUndoInAnExistingTableSaysBeforehandThatUpdatesStay(t *testing.T) {
 		wantPart(t, "check", page.Text("#import section"), "Updates of this list cannot be taken back.")
 		undoCSV(confirmCSV(page))
 		want(t, "rows", o.text(`SELECT string_agg("Name", ' ') FROM "Sales Region" WHERE "Code" IN ('n/e', 'w')`), "Far east")
+	})
+}
+
+func TestImportWorksAfterAMigrationAndItsUndoSeesEditsOfNewColumns(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		page := confirmCSV(uploadCSV(s.ada, contactList, "Email,Level\na@x,low\nb@x,low"))
+		s.exec(`ALTER TABLE contacts ADD COLUMN is_active boolean NOT NULL DEFAULT true; UPDATE contacts SET is_active = false WHERE email = 'b@x'`)
+		want(t, "kept", cellsOf(undoCSV(page), "#import-kept + .card"), "3|b@x|It was changed after the import.")
+		confirmCSV(uploadCSV(s.ada, contactList, "Email,Level\nc@x,low"))
+		want(t, "rows", s.count(`contacts`), 2)
 	})
 }

@@ -60,6 +60,21 @@ func TestEditOfAnotherFieldKeepsTheLinesOfAColleagueWithTheirProblems(t *testing
 	})
 }
 
+func TestProblemOfAStoredLineCountsOnlyIfItsCellChanges(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addBills()
+		s.exec(`UPDATE bill_lines SET quantity = 0 WHERE id = 'b'`)
+		must(t, editRow(s.database, s.bills, "m1", func(row *bill) {
+			row.Lines[1].CategoryID = "tea"
+			row.Lines = []billLine{row.Lines[1], {CategoryID: "jam", Quantity: 4}}
+		}))
+		want(t, "stored", s.storedLines("m1"), "b:tea:0 new:jam:4")
+
+		err := editRow(s.database, s.bills, "m1", func(row *bill) { row.Lines = []billLine{{CategoryID: "tea"}, row.Lines[0]} })
+		wantRefusal(t, "a new line in its place", err, "lines.0.quantity: Enter at least 1.")
+	})
+}
+
 func TestLinesGoWithTheirParentAndKeepTheirReference(t *testing.T) {
 	withShop(t, func(t *testing.T, s shop) {
 		s.addBills()

@@ -123,7 +123,7 @@ func (t *Table[T, S]) Clean(_ *http.Request, row *T) error {
 // user has changed one of those fields too, the error makes the form show both values.
 //
 // A stored row can break today's rules, because it is older than they are, or because another program has written it. So Apply accepts
-// a problem that an unchanged column had before.
+// a problem that an unchanged column had before, also in one of its lines.
 func (t *Table[T, S]) Apply(edit actors.Edit[T], row *T) error {
 	return t.table.Apply(rows.Edit{Sent: new(edit.Value()), Changed: edit.Changed, Merge: func() error { return edit.Merge(row) }}, row)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -38,8 +39,8 @@ func (t *Table) Apply(edit Edit, row any) error {
 	var problems actors.Problems
 	old := problemsOf(stored)
 	for _, p := range problemsOf(row) {
-		c, isColumn := t.holderOf(p.Field)
-		if !isColumn || c.differs(stored, row) || !slices.Contains(old, p) {
+		earlier, isKept := p, false
+		if earlier.Field, isKept = t.storedNameOf(p.Field, stored, row); !isKept || !slices.Contains(old, earlier) {
 			problems.Add(p.Field, p.Code, p.Message)
 		}
 	}
@@ -53,15 +54,27 @@ func copyOf(row any) any {
 	return copied.Interface()
 }
 
-// holderOf returns the column with the name of a form's field, or the slice for a name like lines.0.price.
-func (t *Table) holderOf(field string) (column, bool) {
-	name, _, _ := strings.Cut(field, ".")
-	for _, lines := range t.lines {
-		if lines.name == name {
-			return lines.column, true
-		}
+// storedNameOf returns the name that a field of a form has in the stored row, and reports whether the field has kept its value. The cell
+// lines.1.price is lines.2.price there if a line above it was removed. A name of the lines that is no cell has kept it only if all lines have.
+func (t *Table) storedNameOf(field string, stored, row any) (name string, isKept bool) {
+	slice, rest, _ := strings.Cut(field, ".")
+	i := slices.IndexFunc(t.lines, func(lines linesField) bool { return lines.name == slice })
+	if i < 0 {
+		c, isColumn := t.column(field)
+		return field, isColumn && !c.differs(stored, row)
 	}
-	return t.column(field)
+	lines := t.lines[i]
+	before, after := slices.Collect(pointersTo(lines.in(stored))), slices.Collect(pointersTo(lines.in(row)))
+	position, cell, _ := strings.Cut(rest, ".")
+	at, err := strconv.Atoi(position)
+	c, isCell := lines.table.column(cell)
+	if err != nil || at < 0 || at >= len(after) || !isCell {
+		return field, !lines.differs(stored, row)
+	}
+	hasID := func(line any) bool { return lines.table.idOf(line) == lines.table.idOf(after[at]) }
+	was := slices.IndexFunc(before, hasID)
+	isFirst := slices.IndexFunc(after, hasID) == at // a second line with that id is a new one
+	return slice + "." + strconv.Itoa(was) + "." + cell, was >= 0 && isFirst && !c.differs(before[was], after[at])
 }
 
 // problemsOf validates a copy, as a form does.

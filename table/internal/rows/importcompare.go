@@ -7,9 +7,8 @@ import (
 	"crypto/sha256"
 	"database/sql"
 	"encoding/base64"
-	"errors"
 	"fmt"
-	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -104,12 +103,38 @@ func (im *Importer) ReadStored(ctx context.Context, db statement.Querier, ids []
 
 // CountColumns returns the number of columns that the table has now.
 func (im *Importer) CountColumns(ctx context.Context, db statement.Querier) (int, error) {
-	result, err := db.QueryContext(ctx, "SELECT * FROM "+statement.Quote(im.rows.def.Name)+" WHERE FALSE")
-	if err != nil {
-		return 0, err
+	columns, err := im.storedColumns(ctx, db)
+	return len(columns), err
+}
+
+// storedColumns reads the catalog once for each importer. A statement with * would need no catalog, but once PostgreSQL has prepared it,
+// it fails after a migration has added a column.
+func (im *Importer) storedColumns(ctx context.Context, db statement.Querier) ([]storedColumn, error) {
+	if im.stored != nil {
+		return im.stored, nil
 	}
-	names, err := result.Columns()
-	return len(names), errors.Join(err, result.Err(), result.Close())
+	isPostgres, err := statement.IsPostgres(ctx, db)
+	if err == nil {
+		im.stored, err = readStoredColumns(ctx, db, isPostgres, im.rows.def.Name)
+	}
+	return im.stored, err
+}
+
+// constantDefault matches a default that is a text, a number or a truth value, as either catalog writes it.
+var constantDefault = regexp.MustCompile(`(?i)^(?:'[^'?$]*'|-?\d+(?:\.\d+)?|true|false)(?:::(?:text|character varying|integer|bigint|numeric))?$`)
+
+// versionedColumns returns the SQL of all columns. One after the KnownColumns is NULL while it has its default.
+func (im *Importer) versionedColumns(ctx context.Context, db statement.Querier) (string, error) {
+	columns, err := im.storedColumns(ctx, db)
+	var selected []string
+	for i, c := range columns {
+		value := im.rows.def.Alias + "." + statement.Quote(c.Name)
+		if i >= im.KnownColumns && constantDefault.MatchString(c.Default) {
+			value = "nullif(" + value + ", " + c.Default + ")"
+		}
+		selected = append(selected, value+" AS "+statement.Quote(c.Name))
+	}
+	return strings.Join(selected, ", "), err
 }
 
 // ReusesIDs reports whether a new row can get the id of a deleted one.
@@ -118,14 +143,18 @@ func (im *Importer) ReusesIDs() bool {
 }
 
 // ReadVersions returns the version of each row with one of the ids, also if the user does not see it. A version changes with each column,
-// also with one that the struct lacks. A column after the KnownColumns counts once it is not empty, so a migration can add one.
+// also with one that the struct lacks. A column after the KnownColumns counts once it differs from its default, so a migration can add one.
 func (im *Importer) ReadVersions(ctx context.Context, db statement.Querier, ids []string) (map[string]string, error) {
 	r, versions := im.rows.unnarrowed(), map[string]string{}
+	columns, err := im.versionedColumns(ctx, db)
+	if err != nil {
+		return nil, err
+	}
 	for some := range slices.Chunk(ids, idsPerRead) {
 		q := r.among(some...)
-		q.Select, q.From = "CAST("+q.ID+" AS text), "+r.def.Alias+".*", r.aliased()
+		q.Select, q.From = "CAST("+q.ID+" AS text) AS lockstep_id, "+columns, r.aliased()
 		err := q.Each(ctx, db, "", func(result *sql.Rows) error {
-			key, version, err := scanVersion(result, im.KnownColumns)
+			key, version, err := scanVersion(result)
 			versions[r.keyType().IDOf(key)] = version
 			return err
 		})
@@ -136,7 +165,7 @@ func (im *Importer) ReadVersions(ctx context.Context, db statement.Querier, ids 
 	return versions, nil
 }
 
-func scanVersion(result *sql.Rows, known int) (key, version string, err error) {
+func scanVersion(result *sql.Rows) (key, version string, err error) {
 	names, err := result.Columns()
 	if err != nil {
 		return "", "", err
@@ -148,7 +177,7 @@ func scanVersion(result *sql.Rows, known int) (key, version string, err error) {
 	err = result.Scan(targets...)
 	content := make([]byte, 0, 512)
 	for i, value := range values {
-		if value != nil && (i <= known || !reflect.ValueOf(value).IsZero()) {
+		if value != nil {
 			content = append(appendValue(append(append(content, names[i]...), 0), value), 0)
 		}
 	}

@@ -27,6 +27,7 @@ type Importer struct {
 
 	rows   *Rows
 	decode Decode
+	stored []storedColumn // nil until storedColumns has read them
 }
 
 // Importer returns these rows for an import.

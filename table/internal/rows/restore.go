@@ -5,6 +5,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -170,6 +171,27 @@ func (p pendingRow) insert(ctx context.Context, to *catalog, part pendingRow) er
 			if err := p.insert(ctx, to, pendingRow{keptRow: line, rows: part.rows.ofLines(field)}); err != nil {
 				return err
 			}
+		}
+	}
+	return p.insertUnknownLines(ctx, to, part)
+}
+
+// insertUnknownLines stores the lines that the Def lacks, as in the previous build during a deploy. It skips those whose table is gone.
+func (p pendingRow) insertUnknownLines(ctx context.Context, to *catalog, part pendingRow) error {
+	for _, table := range slices.Sorted(maps.Keys(part.Lines)) {
+		if slices.ContainsFunc(part.rows.lines, func(field linesField) bool { return field.table.def.Name == table }) {
+			continue
+		}
+		l, err := to.layoutOf(ctx, table)
+		for _, line := range part.Lines[table] {
+			if err == nil && len(l.columns) > 0 {
+				err = to.insert(ctx, table, line.Columns)
+			}
+		}
+		if statement.IsRefusal(err) {
+			return refusedRow{err, p, part}
+		} else if err != nil {
+			return err
 		}
 	}
 	return nil

@@ -18,13 +18,15 @@ import (
 type storedColumn struct {
 	Name        string `db:"name"`
 	IsGenerated bool   `db:"is_generated"`
+	Default     string `db:"default_value"` // SQL, or ""
 }
 
 func readStoredColumns(ctx context.Context, db statement.Querier, isPostgres bool, table string) ([]storedColumn, error) {
-	read := `SELECT name, hidden <> 0 AS is_generated FROM pragma_table_xinfo($1)`
+	read := `SELECT name, hidden <> 0 AS is_generated, dflt_value AS default_value FROM pragma_table_xinfo($1)`
 	if isPostgres {
 		read = `
-			SELECT attname AS name, attgenerated <> '' AS is_generated FROM pg_attribute
+			SELECT attname AS name, attgenerated <> '' AS is_generated, pg_get_expr(adbin, adrelid) AS default_value
+			FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
 			WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`
 	}
 	return ReadAll[storedColumn](ctx, db, read, table)
