@@ -4,7 +4,6 @@ package generate
 // owner's files, and writes them only if they compile (compile.go). Both renderings are today's, so the difference is only the new fields.
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -19,13 +18,15 @@ import (
 )
 
 const (
-	stepsByHand  = `Lockstep's docs/reference/generate.md has the steps, under "Change a field or a flag"`
-	adviceToTest = `Run "make test": the compiler does not check your own SQL, and your own tests may need the new fields.`
+	stepsByHand    = `Lockstep's docs/reference/generate.md has the steps, under "Change a field or a flag"`
+	adviceToTest   = `Read "git diff", and run "make test": the compiler does not check your own SQL, and your own tests may need the new fields.`
+	adviceToFinish = `Correct that, and run "make test". A conflict has your lines after "<<<<<<<", and the new ones before ">>>>>>>".`
 )
 
 // extension is a resource before and after it gets some fields.
 type extension struct {
 	*resource // with the new fields
+	earlier   *resource
 	fields    []*field
 	before    []file
 	after     []file
@@ -38,30 +39,32 @@ func (app *application) planFields(request request, compile compiler) (addition,
 	if err != nil {
 		return addition{}, err
 	}
-	changed, notes, err := e.mergeInto(app.filesIn(e.folder()))
-	if err == nil {
-		err = compile(app, changed)
+	changed, notes, problem := e.mergeInto(app.filesIn(e.folder()))
+	if problem == nil {
+		problem = compile(app, changed)
 	}
-	if err != nil {
-		return addition{}, e.errorWithLines(err)
+	if problem != nil && !request.isForced {
+		return addition{}, e.errorWithLines(problem)
 	}
 	record, err := app.recordFields(e)
 	if err != nil {
 		return addition{}, err
 	}
 	notes = slices.Concat(notes, e.notesOnStoredRows(), e.notesOnFields(e.fields), []string{adviceToTest})
-	return addition{
-		files: []file{e.migration}, changed: changed, record: record, feature: e.goPackage, path: e.wayTo(e.Path(), e.Many), notes: notes,
-	}, nil
+	added := addition{files: []file{e.migration}, changed: changed, record: record, feature: e.goPackage, path: e.wayTo(e.Path(), e.Many), notes: notes}
+	if problem != nil {
+		added.unfinished = fmt.Errorf("the files are written, but %w\n%s", problem, adviceToFinish)
+	}
+	return added, nil
 }
 
 // extend renders the resource of a request without and with its fields.
 func (app *application) extend(request request) (extension, error) {
-	definition, err := app.definitionToExtend(request.name)
+	m, err := app.readTables(app.hasTeams())
 	if err != nil {
 		return extension{}, err
 	}
-	m, err := app.readTables(app.hasTeams())
+	definition, err := app.definitionToExtend(request.name, m.tables)
 	if err != nil {
 		return extension{}, err
 	}
@@ -76,7 +79,7 @@ func (app *application) extend(request request) (extension, error) {
 		return extension{}, err
 	}
 	definition.added = slices.Concat(definition.added, request.fields)
-	e := extension{before: before}
+	e := extension{earlier: old, before: before}
 	if e.resource, e.after, err = app.renderAgain(definition, m.tables, nil); err != nil {
 		return extension{}, err
 	}
@@ -90,71 +93,6 @@ func (app *application) extend(request request) (extension, error) {
 	return e, err
 }
 
-// definitionToExtend returns the definition of a resource that can get fields.
-func (app *application) definitionToExtend(resource name) (request, error) {
-	definition, exists := app.records[resource]
-	recorded := each(slices.Sorted(maps.Keys(app.records)), func(n name) string { return string(n) })
-	folder := app.packageFor(resource).folder()
-	_, hasCode := app.titles[string(resource)]
-	switch meant := closest(string(resource), recorded); {
-	case exists && definition.table != "":
-		return request{}, fmt.Errorf("--add writes a migration, and %s shows the table %s, which no migration of this command has created. %s",
-			resource, definition.table, stepsByHand)
-	case exists && len(app.filesIn(folder)) == 0:
-		return request{}, fmt.Errorf("the code of %s is not in %s: move it back there, or add the field by hand", resource, folder)
-	case exists:
-		return definition, nil
-	case hasCode:
-		return request{}, fmt.Errorf("%s has no record in %s, so the command cannot tell your edits from generated code. "+
-			`Lockstep's docs/reference/generate.md says how it gets one, under "The record"`, resource, recordsFolder)
-	case meant != "":
-		return request{}, fmt.Errorf("there is no resource %s: write --add %s", resource, meant)
-	}
-	return request{}, fmt.Errorf("there is no resource %s%s. To create it, leave out --add",
-		resource, textIf(recorded != nil, "; those with a record are "+strings.Join(recorded, ", ")))
-}
-
-// checkNewFields applies the rules for a new field to each that is typed, and refuses one that the resource or its table has.
-func (app *application) checkNewFields(definition request, fields []string, tables schema) error {
-	r, err := app.declare(definition, tables)
-	if err != nil {
-		return err
-	}
-	recorded, recordedLines := r.allFields(), slices.Clone(r.Lines)
-	r.isRecorded = false
-	for _, typed := range fields {
-		f, err := r.parseOwnField(typed)
-		if err != nil {
-			return fmt.Errorf("%s: %w", typed, err)
-		}
-		stored := tables[string(f.of.Many)]
-		switch other := r.fieldLike(f); {
-		case slices.Contains(recorded, other):
-			return fmt.Errorf("%s has the field %s already, and --add changes no field. %s", r.Many, other.typed, stepsByHand)
-		case f.of != r && !slices.Contains(recordedLines, f.of) && stored != nil:
-			err = fmt.Errorf("a migration already creates the table %s: choose another name before the dot", f.of.Many)
-		case stored.has(string(f.Column())) && !f.of.hasColumn(string(f.Column())):
-			err = fmt.Errorf("a migration already gives %s the column %s: choose another name, or write the code for that column by hand", f.of.Many, f.Column())
-		default:
-			err = f.of.admit(f)
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", typed, err)
-		}
-	}
-	return nil
-}
-
-// fieldLike returns the field of the resource or of its lines that has the table and the name of another, or nil.
-func (r *resource) fieldLike(other *field) *field {
-	for _, f := range r.allFields() {
-		if f.of.Many == other.of.Many && f.Name == other.Name {
-			return f
-		}
-	}
-	return nil
-}
-
 // filesIn returns the code that people write in a folder, by the names there.
 func (app *application) filesIn(folder string) merge.Files {
 	files := merge.Files{}
@@ -166,8 +104,9 @@ func (app *application) filesIn(folder string) merge.Files {
 	return files
 }
 
-// mergeInto returns those of the owner's files that get the new fields, each template after its code.
-func (e extension) mergeInto(own merge.Files) (changed []file, notes []string, err error) {
+// mergeInto returns those of the owner's files that get the new fields, each template after its code. If there is a problem, it still
+// returns them, with markers around each conflict.
+func (e extension) mergeInto(own merge.Files) (changed []file, notes []string, problem error) {
 	var conflicts []string
 	for _, merged := range merge.Package(sourcesOf(e.before), own, sourcesOf(e.after)) {
 		f := file{path.Join(e.folder(), merged.Name), merged.Content}
@@ -179,34 +118,34 @@ func (e extension) mergeInto(own merge.Files) (changed []file, notes []string, e
 			notes = append(notes, fmt.Sprintf("You have deleted %s, so no test has the new fields.", f.name))
 		case f.content == nil:
 			conflicts = append(conflicts, f.name+": you have deleted this file")
-		case merged.Conflicts != nil:
-		case templcode.IsTemplate(f.name):
-			code, generateErr := f.goCode()
-			changed, err = append(changed, file{templcode.FileOf(f.name), code}, f), errors.Join(err, generateErr)
+		case merged.Conflicts != nil || !templcode.IsTemplate(f.name):
+			changed = append(changed, f)
 		default:
+			if code, err := f.goCode(); err != nil {
+				problem = fmt.Errorf("the merged template is not valid:\n%w", err)
+			} else {
+				changed = append(changed, file{templcode.FileOf(f.name), code})
+			}
 			changed = append(changed, f)
 		}
 	}
 	if conflicts != nil {
-		return nil, nil, fmt.Errorf("your edits conflict with the new lines in:\n  %s", strings.Join(conflicts, "\n  "))
+		problem = fmt.Errorf("your edits conflict with the new lines in:\n  %s", strings.Join(conflicts, "\n  "))
 	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("the merged template is not valid:\n%w", err)
-	}
-	return changed, notes, nil
+	return changed, notes, problem
 }
 
-// errorWithLines returns an error that has all that the owner needs to add the fields by hand.
-func (e extension) errorWithLines(cause error) error {
+// errorWithLines returns an error that has the lines to add, and then the problem, where it is the last thing on the screen.
+func (e extension) errorWithLines(problem error) error {
 	var lines strings.Builder
 	before, after := sourcesOf(e.before), sourcesOf(e.after)
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		lines.WriteString(merge.Diff(path.Join(e.folder(), name), string(before[name]), string(after[name])))
 	}
+	lines.WriteString(merge.Diff(e.migration.name, "", string(e.migration.content)))
 	lines.WriteString(merge.Diff(definitionFile(e.Many), "", definitionOf(e.fields)))
-	return fmt.Errorf("nothing has changed, because %w\n\n"+
-		"To do this by hand, add the lines that begin with \"+\", and remove those that begin with \"-\":\n\n%s\nThen create %s:\n\n%s\n"+
-		"Finish with \"make test\"", cause, &lines, e.migration.name, e.migration.content)
+	return fmt.Errorf("the new fields need these lines, shown in the code as it was generated:\n\n%s\nNothing has changed, because %w\n"+
+		"Change your code and try again. Or repeat the command with --force, which writes all these lines, and leaves the rest to you", &lines, problem)
 }
 
 // recordFields returns the files of the record that change. The definition keeps the owner's comments.

@@ -67,7 +67,8 @@ func TestEachTypeMergesIntoEachEdit(t *testing.T) {
 
 func TestMistakeWithAddIsNamedAndChangesNothing(t *testing.T) {
 	f := folderWithInvoices(t, "")
-	f.generate("payments amount:money invoice:references")
+	f.generate("payments amount:money invoice:references items.name:string")
+	f.replace(invoicesCode, "type Row struct {\n", "type Row struct {\n\tSum int `json:\"total,omitempty\" db:\"1 + 1\"`\n")
 	f.generate("old_things name:string")
 	f.remove(recordsFolder + "/old_things")
 	f.write("migrations/21000102000000_mine.sql", "ALTER TABLE invoices ADD COLUMN secret text; CREATE TABLE invoice_parts (id text);\n"+
@@ -81,6 +82,13 @@ func TestMistakeWithAddIsNamedAndChangesNothing(t *testing.T) {
 		"--add boats phone:string":                   "those with a record are invoices, payments, services",
 		"--add old_things phone:string":              "has no record",
 		"--add --page invoices phone:string":         "no other flag",
+		"--add --force --page invoices a:int":        "no other flag",
+		"--force invoices phone:string":              "only for --add",
+		"add invoices phone:string":                  "write --add",
+		"invoices phone:string?":                     "--add invoices 'phone:string?'",
+		"--add payment_items tax:int":                "write --add payments items.FIELD:TYPE",
+		"--add users phone:string":                   "has no record",
+		"--add invoices total:int":                   "in its tag json",
 		"--add invoices --history":                   "no other flag",
 		"--add invoices --remove price":              "Change a field or a flag",
 		"--rename invoices price total":              "Change a field or a flag",
@@ -107,6 +115,12 @@ func TestConflictChangesNothingAndPrintsTheLines(t *testing.T) {
 	f.replace(invoicesTemplate, `@ui.FilterBar(list, "Search invoices")`, `<p>No search.</p>`)
 	f.refuses("--add invoices paid:bool", "conflict with the new lines in:\n  "+invoicesTemplate+": templ listPage(",
 		"+++ "+invoicesCode+"\n", "\n+\t\t@ui.CheckField(\"Paid\"", "\n+--add paid:bool\n", "ADD COLUMN paid boolean NOT NULL DEFAULT false")
+
+	if err := f.run("--add --force invoices paid:bool", io.Discard); err == nil || !strings.Contains(err.Error(), "the files are written, but") {
+		t.Errorf("with --force, the error is %v", err)
+	}
+	wantWords(t, f.files()[invoicesTemplate], "<<<<<<< yours <p>No search.</p> =======", "@ui.CheckField(")
+	wantWords(t, f.files()[invoicesDefinition]+f.lastMigration(), "--add paid:bool", "ADD COLUMN paid")
 }
 
 func TestResultThatDoesNotCompileIsNotWritten(t *testing.T) {
@@ -131,9 +145,9 @@ func TestCompilerReadsTheChangedFilesAndTheirImporters(t *testing.T) {
 	app, err := readApplication(f.path)
 	must(t, err)
 	for want, changed := range map[string]file{
-		"":                   {"features/a/a.go", []byte(row + "\nvar B int\n")},
-		"features/b/b.go":    {"features/a/a.go", []byte("package a\n\ntype Row struct{ A []int }\n")},
-		"undefined: missing": {"features/a/a_test.go", []byte("package a\n\nvar _ = missing\n")},
+		"":                {"features/a/a.go", []byte(row + "\nvar B int\n")},
+		"features/b/b.go": {"features/a/a.go", []byte("package a\n\ntype Row struct{ A []int }\n")},
+		"\nfeatures/a/a_test.go:3:9: undefined: missing": {"features/a/a_test.go", []byte("package a\n\nvar _ = missing\n")},
 	} {
 		if err := app.compile([]file{changed}); (err == nil) != (want == "") || err != nil && !strings.Contains(filepath.ToSlash(err.Error()), want) {
 			t.Errorf("the error is %v, want %q", err, want)
@@ -149,6 +163,12 @@ func TestAddedFieldTakesNoTitleAndNoAlias(t *testing.T) {
 	if count := strings.Count(f.files()[invoicesCode], `"title,`); count != 2 {
 		t.Errorf("%d fields are titles", count)
 	}
+}
+
+func TestAddedReferenceShowsNoLabelOfAnotherTeam(t *testing.T) {
+	f := folderWithInvoices(t, "--team")
+	f.generate("--add invoices parent:references:invoices?")
+	wantWords(t, f.files()[invoicesCode], "ON parent_row.id = i.parent_id AND parent_row.team_id = i.team_id`")
 }
 
 func TestAddWorksWithoutTheTestsAndTheCodeOfTheTemplate(t *testing.T) {

@@ -23,6 +23,7 @@ type request struct {
 	table      string   // "" unless the table exists; fields then has the names of its columns
 	isActor    bool
 	isAdding   bool // the resource exists, and gets the fields
+	isForced   bool
 	hasPage    bool
 	hasHistory bool
 }
@@ -55,6 +56,7 @@ func parseArguments(args []string) (request, error) {
 	flags.SetOutput(io.Discard)
 	flags.BoolVar(&r.isActor, "actor", false, "")
 	flags.BoolVar(&r.isAdding, "add", false, "")
+	flags.BoolVar(&r.isForced, "force", false, "")
 	flags.BoolVar(&r.IsShared, "shared", false, "")
 	flags.BoolVar(&r.IsAdmin, "admin", false, "")
 	flags.BoolVar(&r.IsTeam, "team", false, "")
@@ -88,8 +90,12 @@ func parseArguments(args []string) (request, error) {
 	command := "lockstep generate" + textIf(r.IsTeam, " --team")
 	lacksName := len(words) == 0 || strings.Contains(words[0], ":")
 	switch {
-	case r.isAdding && flags.NFlag() > 1:
+	case r.isForced && !r.isAdding:
+		return r, errors.New("--force is only for --add: no other command changes your files")
+	case r.isAdding && (flags.NFlag() > 2 || flags.NFlag() > 1 && !r.isForced):
 		return r, errors.New("--add takes fields and no other flag: the resource keeps the flags of its first command, and cannot get more. " + stepsByHand)
+	case !lacksName && words[0] == "add" && r.singular == "":
+		return r, errors.New("add is a flag: write --add")
 	case r.isAdding && (lacksName || len(words) == 1):
 		return r, errors.New(`--add needs a resource and a field, as in "lockstep generate --add invoices phone:string"`)
 	case *isTeams:

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
@@ -38,11 +39,13 @@ func (app *application) compile(changed []file) (err error) {
 	if err := cmd.Run(); messages.Len() == 0 || err == nil {
 		return err
 	}
-	return fmt.Errorf("the application would not compile:\n%s\n%s", bytes.TrimSpace(messages.Bytes()), adviceOnCompiling)
+	return fmt.Errorf("the result does not compile:\n%s\n%s", scratchFolder.ReplaceAll(bytes.TrimSpace(messages.Bytes()), nil), adviceOnCompiling)
 }
 
-const adviceOnCompiling = `If an error is there without this command too, correct it first. ` +
-	`If it names something of internal/site, internal/ui or internal/value, run "go tool lockstep update" first.`
+// scratchFolder matches the start of an error in a file of the overlay.
+var scratchFolder = regexp.MustCompile(`(?m)^.*lockstep-generate-\d+[/\\]`)
+
+const adviceOnCompiling = `If an error names something of internal/site, internal/ui or internal/value, run "go tool lockstep update" first.`
 
 // codeOfTemplates returns the code of all templates, because that in the folder may be missing or out of date.
 func (app *application) codeOfTemplates() []file {
@@ -58,10 +61,10 @@ func (app *application) codeOfTemplates() []file {
 // writeOverlay stores files in a folder, and returns the path of their list for the go command. Of two files with one name, it takes the last.
 func (app *application) writeOverlay(scratch string, files []file) (string, error) {
 	replaced := map[string]string{}
-	for i, f := range files {
+	for _, f := range files {
 		name := filepath.FromSlash(f.name) // the go command takes it as relative to its folder
-		replaced[name] = filepath.Join(scratch, fmt.Sprint(i))
-		if err := os.WriteFile(replaced[name], f.content, 0o600); err != nil {
+		replaced[name] = filepath.Join(scratch, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(replaced[name]), 0o700), os.WriteFile(replaced[name], f.content, 0o600)); err != nil {
 			return "", err
 		}
 	}

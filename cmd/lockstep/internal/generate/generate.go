@@ -50,7 +50,8 @@ flags:
   --page            each row has a page of its own
   --history         that page says who has changed what, and deleted rows can be restored; includes --page
   --under FIELD     the list is also on the page of the row to which this reference leads
-  --singular NAME   the name of one row, if it does not follow from the plural`
+  --singular NAME   the name of one row, if it does not follow from the plural
+  --force           with --add: writes the files even if they have conflicts or do not compile`
 
 // addition is a feature that is ready to be written.
 type addition struct {
@@ -60,9 +61,12 @@ type addition struct {
 	feature goPackage
 	path    string   // of its page
 	notes   []string // what the command has decided, such as who gets access
+
+	unfinished error // what --force leaves to the developer
 }
 
-// Run runs the command for the application in a folder. today is the folder _starter. After an error, the folder is as it was.
+// Run runs the command for the application in a folder. today is the folder _starter. After an error, the folder is as it was,
+// unless the command has --force.
 func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 	return run(folder, today, args, stdout, (*application).compile)
 }
@@ -96,7 +100,7 @@ func run(folder string, today fs.FS, args []string, stdout io.Writer, compile co
 		return err
 	}
 	_, err = io.WriteString(stdout, added.report())
-	return err
+	return errors.Join(err, added.unfinished)
 }
 
 // plan returns the feature of a request, together with teams if it is the first that needs them.

@@ -66,6 +66,14 @@ func TestRenameByHandStopsAddUntilTheRecordIsCorrected(t *testing.T) {
 	wantWords(t, f.lastMigration(), "CREATE INDEX invoices_by_due2 ON") // the renamed column has kept its index
 }
 
+func TestFieldThatWasAddedByHandIsNoRepair(t *testing.T) {
+	f := folderWithInvoices(t, "")
+	f.generate("--add invoices service:references")
+	f.remove((&application{folder: f.path}).archivesOfAdded("invoices")...)
+	f.generate("--add invoices seller:references:users")
+	f.wantNoRepairs()
+}
+
 func TestRecordThatDisagreesIsNamed(t *testing.T) {
 	for migration, want := range map[string]string{
 		"ALTER TABLE invoices DROP COLUMN price;":                                             "price:money: invoices has no column price\n",
@@ -155,6 +163,7 @@ func TestRecordsOfTwoBranchesMergeAndGetRepairs(t *testing.T) {
 	both := folderWithInvoices(t, "")
 	both.generate("--add invoices paid:bool service:references state:enum:open,done seller:references:users")
 	must(t, os.CopyFS(filepath.Join(f.path, "features/invoices"), os.DirFS(filepath.Join(both.path, "features/invoices"))))
+	f.wantNoRepairs()
 	ownertest.Age(t, f.path, "Choose the ", "Pick the ")
 	repairs := f.repairs()
 	if len(repairs) != 1 {

@@ -103,11 +103,14 @@ func (f *field) StaysInTeam() bool {
 func (f *field) HasTeamKey() bool { return f.StaysInTeam() && !f.IsAdded }
 
 // joinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
-// must not read another owner's row, which the foreign key permits. The foreign key of a reference within a team includes the team.
+// must not read another owner's row, which the foreign key permits. Within a team, only the key of an added reference on SQLite does.
 func (f *field) joinCondition() string {
 	t := f.Target
 	if t.existing != nil {
 		return t.Alias + "." + catalog.Quote(t.existing.referred.Name) + " = " + f.Qualified()
+	}
+	if f.StaysInTeam() && !f.HasTeamKey() {
+		return t.Alias + ".id = " + f.Qualified() + " AND " + t.Alias + ".team_id = " + f.of.Alias() + ".team_id"
 	}
 	return t.Alias + ".id = " + f.Qualified() + textIf(t.IsOwned(), sameOwner(t.Alias+".", f.of.Alias()+"."))
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -24,19 +25,33 @@ const (
 	addedArchive    = "added_"
 )
 
-// The entries of an archive.
+// The entries of an archive. In addedArchive, the same names after beforeEntry have the resource without the new fields.
 const (
-	definitionEntry = "definition"   // in addedArchive, only the lines that it adds
-	catalogEntry    = "catalog.json" // only with --table
+	definitionEntry = "definition"
 	filesEntry      = "files/"
-	beforeEntry     = "before/" // only in addedArchive
+	catalogEntry    = "catalog.json" // only with --table
+	beforeEntry     = "before/"
 )
 
-// rendering is the code of a resource without the owner's edits, and all from which it was made besides the application's other tables.
+// rendering is the code of a resource without the owner's edits, and the definition from which it was made.
 type rendering struct {
 	definition []byte
-	catalog    []byte
 	files      merge.Files
+}
+
+// step is what one command has rendered. The first one has nothing before it.
+type step struct{ before, after rendering }
+
+// filesAfter returns what the owner would have if they had only run the commands. It merges each step, as its command has merged it into
+// the owner's files. So it also has the fields that two branches have added, which no command has seen together.
+func filesAfter(steps []step) merge.Files {
+	files := merge.Files{}
+	for _, s := range steps {
+		for name, after := range s.after.files {
+			files[name] = []byte(merge.PreferOwn(string(s.before.files[name]), string(files[name]), string(after)))
+		}
+	}
+	return files
 }
 
 // sourcesOf returns the files that people edit, by their names in their folder.
@@ -50,34 +65,44 @@ func sourcesOf(files []file) merge.Files {
 	return sources
 }
 
-func archiveOf(name string, entries map[string][]byte, folders map[string][]file) (file, error) {
-	for folder, files := range folders {
-		for name, content := range sourcesOf(files) {
-			entries[folder+name] = content
+// entries returns the rendering as a part of an archive.
+func (r rendering) entries(prefix string) map[string][]byte {
+	entries := map[string][]byte{prefix + definitionEntry: r.definition}
+	for name, content := range r.files {
+		entries[prefix+filesEntry+name] = content
+	}
+	return entries
+}
+
+func renderingIn(entries map[string][]byte, prefix string) rendering {
+	r := rendering{entries[prefix+definitionEntry], merge.Files{}}
+	for entry, content := range entries {
+		if name, isFile := strings.CutPrefix(entry, prefix+filesEntry); isFile {
+			r.files[name] = content
 		}
 	}
-	content, err := starter.Archive(entries)
-	return file{name, content}, err
+	return r
 }
 
 // archive returns the archive of one --add.
 func (e extension) archive() (file, error) {
-	name := path.Join(recordFolder(e.Many), addedArchive+strings.TrimSuffix(path.Base(e.migration.name), ".sql"))
-	entries := map[string][]byte{definitionEntry: []byte(definitionOf(e.fields))}
-	return archiveOf(name, entries, map[string][]file{beforeEntry: e.before, filesEntry: e.after})
+	entries := rendering{e.definition(), sourcesOf(e.after)}.entries("")
+	maps.Copy(entries, rendering{e.earlier.definition(), sourcesOf(e.before)}.entries(beforeEntry))
+	content, err := starter.Archive(entries)
+	return file{path.Join(recordFolder(e.Many), addedArchive+strings.TrimSuffix(path.Base(e.migration.name), ".sql")), content}, err
 }
 
 // replaceRenderings returns the archive of a resource's files, and a file without content for each other archive, which must go.
-func (app *application) replaceRenderings(r *resource, files []file) ([]file, error) {
-	entries := map[string][]byte{definitionEntry: r.definition()}
+func (app *application) replaceRenderings(r *resource, files []file) (record []file, err error) {
+	entries := rendering{r.definition(), sourcesOf(files)}.entries("")
 	if e := r.Existing; e != nil {
-		var err error
 		if entries[catalogEntry], err = e.db.Save(reachedFrom(e.table)); err != nil {
 			return nil, err
 		}
 	}
-	archive, err := archiveOf(path.Join(recordFolder(r.Many), renderedArchive), entries, map[string][]file{filesEntry: files})
-	return append(each(app.archivesOfAdded(r.Many), func(name string) file { return file{name: name} }), archive), err
+	content, err := starter.Archive(entries)
+	record = each(app.archivesOfAdded(r.Many), func(name string) file { return file{name: name} })
+	return append(record, file{path.Join(recordFolder(r.Many), renderedArchive), content}), err
 }
 
 // archivesOfAdded returns the paths of the archives of --add, in the order of their migrations.
@@ -86,23 +111,16 @@ func (app *application) archivesOfAdded(resource name) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return path.Ext(name) != "" })        // an editor or Git can leave a copy
 }
 
-// readRendering returns what the owner would have if they had only run the commands. It merges each --add into the first rendering, as that
-// command has merged it into the owner's files. So it also has the fields that two branches have added, which no command has seen together.
-func (app *application) readRendering(resource name) (rendering, error) {
-	r := rendering{files: merge.Files{}}
+// readSteps returns the renderings of a record, and its catalog.
+func (app *application) readSteps(resource name) (steps []step, savedCatalog []byte, err error) {
 	for _, archive := range append([]string{path.Join(recordFolder(resource), renderedArchive)}, app.archivesOfAdded(resource)...) {
 		content, err := os.ReadFile(filepath.Join(app.folder, archive))
 		entries, readErr := starter.ReadArchive(content)
 		if errors.Join(err, readErr) != nil {
-			return rendering{}, fmt.Errorf("%s is missing or damaged: restore it from the history of Git", archive)
+			return nil, nil, fmt.Errorf("%s is missing or damaged: restore it from the history of Git", archive)
 		}
-		r.definition = append(r.definition, entries[definitionEntry]...)
-		r.catalog = append(r.catalog, entries[catalogEntry]...)
-		for entry, after := range entries {
-			if name, isFile := strings.CutPrefix(entry, filesEntry); isFile {
-				r.files[name] = []byte(merge.PreferOwn(string(entries[beforeEntry+name]), string(r.files[name]), string(after)))
-			}
-		}
+		steps = append(steps, step{renderingIn(entries, beforeEntry), renderingIn(entries, "")})
+		savedCatalog = append(savedCatalog, entries[catalogEntry]...)
 	}
-	return r, nil
+	return steps, savedCatalog, nil
 }

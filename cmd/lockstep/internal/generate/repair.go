@@ -55,30 +55,51 @@ func (app *application) planRepair(definition request, tables schema) (Repair, e
 			return Repair{}, err
 		}
 	}
-	old, err := app.readRendering(definition.name)
+	steps, savedCatalog, err := app.readSteps(definition.name)
 	if err != nil {
 		return Repair{}, err
 	}
-	r, today, err := app.renderAgain(definition, tables, old.catalog)
+	r, today, err := app.renderAgain(definition, tables, savedCatalog)
 	if err != nil {
 		return Repair{}, fmt.Errorf("%s needs a correction: %w", definitionFile(definition.name), err)
 	}
-	// The owner may have corrected the definition. With the one of the old files, the difference has only the generator's changes.
-	next := sourcesOf(today)
-	if earlier, err := parseDefinition(old.definition); err == nil {
-		if _, files, err := app.renderAgain(earlier, tables, old.catalog); err == nil { // it can name a table that was renamed
-			next = sourcesOf(files)
-		}
+	old, next := filesAfter(steps), sourcesOf(today)
+	if repeated, err := app.repeat(steps, tables, savedCatalog); err == nil { // an earlier definition can name a table that is gone
+		next = filesAfter(repeated)
 	}
-	if maps.EqualFunc(old.files, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
+	if maps.EqualFunc(old, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
 		return Repair{}, nil
 	}
 	record, err := app.replaceRenderings(r, today)
-	repair := Repair{Folder: folder, Old: old.files, Own: own, Next: next, Record: map[string][]byte{}}
+	repair := Repair{Folder: folder, Old: old, Own: own, Next: next, Record: map[string][]byte{}}
 	for _, f := range record {
 		repair.Record[f.name] = f.content
 	}
 	return repair, err
+}
+
+// repeat returns the steps as today's generator would have made them. Their files thus differ from the recorded ones only by its changes,
+// and not by a correction of the definition, or by the way in which the fields of two branches have met.
+func (app *application) repeat(steps []step, tables schema, savedCatalog []byte) ([]step, error) {
+	repeated := slices.Clone(steps)
+	known := map[string]merge.Files{"": nil} // by definition
+	for i := range repeated {
+		for _, r := range []*rendering{&repeated[i].before, &repeated[i].after} {
+			if _, isKnown := known[string(r.definition)]; !isKnown {
+				definition, err := parseDefinition(r.definition)
+				if err != nil {
+					return nil, err
+				}
+				_, files, err := app.renderAgain(definition, tables, savedCatalog)
+				if err != nil {
+					return nil, err
+				}
+				known[string(r.definition)] = sourcesOf(files)
+			}
+			r.files = known[string(r.definition)]
+		}
+	}
+	return repeated, nil
 }
 
 // renderAgain returns a resource that the application has, and its files as the generator writes them today. With --table, it needs the

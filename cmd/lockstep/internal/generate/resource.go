@@ -33,6 +33,11 @@ func planResource(app *application, request request) (addition, error) {
 	if err != nil {
 		return addition{}, err
 	}
+	folder := app.packageFor(request.name).folder()
+	if _, isRecorded := app.records[request.name]; isRecorded && request.table == "" && len(app.filesIn(folder)) > 0 {
+		return addition{}, fmt.Errorf("the folder %s has a feature already: choose another name, or give it fields with --add %s %s",
+			folder, request.name, strings.Join(each(request.fields, forShell), " "))
+	}
 	if request.table != "" {
 		return planExisting(app, request, migrations)
 	}

@@ -61,16 +61,37 @@ func existingTablesIn(source *ast.File) map[string]string {
 }
 
 func titleOf(row *ast.TypeSpec) string {
-	for node := range ast.Preorder(row) {
-		if field, ok := node.(*ast.Field); ok && field.Tag != nil {
-			text, _ := strconv.Unquote(field.Tag.Value) // the parser has checked it
-			tag := reflect.StructTag(text)
-			if slices.Contains(strings.Fields(strings.ReplaceAll(tag.Get("fieldtag"), ",", " ")), "title") {
-				return tag.Get("db")
-			}
+	for _, tag := range tagsIn(row) {
+		if slices.Contains(strings.Fields(strings.ReplaceAll(tag.Get("fieldtag"), ",", " ")), "title") {
+			return tag.Get("db")
 		}
 	}
 	return ""
+}
+
+func tagsIn(row *ast.TypeSpec) (tags []reflect.StructTag) {
+	for node := range ast.Preorder(row) {
+		if field, ok := node.(*ast.Field); ok && field.Tag != nil {
+			text, _ := strconv.Unquote(field.Tag.Value) // the parser has checked it
+			tags = append(tags, reflect.StructTag(text))
+		}
+	}
+	return tags
+}
+
+// tagsOf returns the tags of a struct in a folder of the application.
+func (app *application) tagsOf(folder, structName string) []reflect.StructTag {
+	for _, s := range app.sources {
+		if s.name != app.identifiers[identifier{folder, structName}] {
+			continue
+		}
+		for node := range ast.Preorder(s.syntax) {
+			if row, ok := node.(*ast.TypeSpec); ok && row.Name.Name == structName {
+				return tagsIn(row)
+			}
+		}
+	}
+	return nil
 }
 
 func tableOf(call *ast.CallExpr) string { return firstText([]ast.Expr{valueIn(call, "Name")}) }

@@ -2,14 +2,13 @@ package merge
 
 import (
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/sergi/go-diff/diffmatchpatch"
 )
 
-// leastLikeness is the share of their words that two lines need in common to count as one line that was changed.
-const leastLikeness = 0.5
+// leastLikeness is the likeness above which two lines count as one line that was changed.
+const leastLikeness = 0.4
 
 // edit replaces the old lines from start up to end.
 type edit struct {
@@ -27,13 +26,32 @@ func (e edit) insertsDeclarations() bool {
 // but each line that has no edit is aligned as in the changed text.
 func editsOf(old, changed []line) (edits []edit, kept []line) {
 	kept = slices.Clone(old)
-	var last hunk
-	for _, h := range diff(keysOf(old), keysOf(changed)) {
-		copy(kept[last.end:h.start], changed[last.to:])
-		edits, last = append(edits, refine(kept, changed, h)...), h
+	whole := hunk{0, len(old), 0, len(changed)}
+	for _, exact := range split(kept, changed, whole, line.keyAtItsDepth) { // of two equal lines, that at the same depth is the old one
+		for _, h := range split(kept, changed, exact, line.keyAtAnyDepth) {
+			edits = append(edits, refine(kept, changed, h)...)
+		}
 	}
-	copy(kept[last.end:], changed[last.to:])
 	return edits, kept
+}
+
+// split returns the parts of a hunk in which the keys of the lines differ, and copies the other lines to kept.
+func split(kept, changed []line, h hunk, key func(line) string) []hunk {
+	keysOf := func(lines []line) (keys []string) {
+		for _, l := range lines {
+			keys = append(keys, key(l))
+		}
+		return keys
+	}
+	parts := diff(keysOf(kept[h.start:h.end]), keysOf(changed[h.from:h.to]))
+	last := hunk{end: h.start, to: h.from}
+	for i, part := range parts {
+		parts[i] = hunk{h.start + part.start, h.start + part.end, h.from + part.from, h.from + part.to}
+		copy(kept[last.end:parts[i].start], changed[last.to:])
+		last = parts[i]
+	}
+	copy(kept[last.end:h.end], changed[last.to:])
+	return parts
 }
 
 // refine splits a hunk at the two lines that are most alike, and then splits both rests.
@@ -61,26 +79,19 @@ func refine(kept, changed []line, h hunk) []edit {
 	return append(edits, refine(kept, changed, hunk{before + 1, h.end, after + 1, h.to})...)
 }
 
-// likeness returns the share of their words that two lines have in common.
+// likeness returns the share of their names and texts that two lines have in common.
 func likeness(a, b line) float64 {
 	if a.isBlank() || a.closesBlock() != b.closesBlock() {
 		return 0
 	}
-	rest := slices.Clone(b.key)
-	for _, word := range a.key {
-		if i := slices.Index(rest, word); i >= 0 {
+	ofA, ofB := a.names(), b.names()
+	rest := slices.Clone(ofB)
+	for _, name := range ofA {
+		if i := slices.Index(rest, name); i >= 0 {
 			rest = slices.Delete(rest, i, i+1)
 		}
 	}
-	return 2 * float64(len(b.key)-len(rest)) / float64(len(a.key)+len(b.key))
-}
-
-func keysOf(lines []line) []string {
-	keys := make([]string, len(lines))
-	for i, l := range lines {
-		keys[i] = strings.Join(l.key, " ")
-	}
-	return keys
+	return 2 * float64(len(ofB)-len(rest)) / float64(max(len(ofA)+len(ofB), 1))
 }
 
 // hunk replaces old[start:end] by changed[from:to].
@@ -118,34 +129,4 @@ func diff(old, changed []string) []hunk {
 		}
 	}
 	return hunks
-}
-
-// Diff returns the changes of a file as the manual prints them: with "+" and "-" before the lines, and "@@" between two places.
-// Each place begins with the line before it that is not blank. The result is "" if the texts are Equal.
-func Diff(name, oldText, nextText string) string {
-	old := linesOf(oldText)
-	edits, _ := editsOf(old, linesOf(nextText))
-	var text strings.Builder
-	write := func(sign string, lines []line) {
-		for _, l := range lines {
-			text.WriteString(sign + l.text)
-		}
-	}
-	done := 0
-	for i, e := range edits {
-		context := max(e.start-1, done)
-		for context > done && old[context].isBlank() {
-			context--
-		}
-		if i == 0 {
-			text.WriteString("+++ " + name + "\n")
-		} else if context > done {
-			text.WriteString("@@\n")
-		}
-		write(" ", old[context:e.start])
-		write("-", old[e.start:e.end])
-		write("+", e.lines)
-		done = e.end
-	}
-	return text.String()
 }

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // line is a line of Go or of a template.
@@ -44,6 +45,14 @@ func (l line) bareWords() []string {
 		bare[i] = strings.TrimSpace(word)
 	}
 	return bare
+}
+
+func (l line) keyAtAnyDepth() string { return strings.Join(l.key, " ") }
+func (l line) keyAtItsDepth() string { return l.text[:l.indentation()] + l.keyAtAnyDepth() }
+
+// names returns the words of the key that are more than a sign.
+func (l line) names() []string {
+	return slices.DeleteFunc(slices.Clone(l.key), func(word string) bool { return len(word) == 1 && !unicode.IsLetter(rune(word[0])) })
 }
 
 func (l line) indentation() int { return len(l.text) - len(strings.TrimLeft(l.text, " \t")) }

@@ -30,9 +30,11 @@ const firstMarker = "<<<<<<< " + OwnLabel + "\n"
 
 // Text returns own with the changes from old to next. Markers enclose each conflict, as after "git merge". Lines end with "\n".
 func Text(old, own, next string) string {
-	return combine(old, own, next, func(own, next string) string {
-		return firstMarker + own + "=======\n" + next + ">>>>>>> " + NextLabel + "\n"
-	})
+	return combine(old, own, next, withMarkers)
+}
+
+func withMarkers(own, next string) string {
+	return firstMarker + own + "=======\n" + next + ">>>>>>> " + NextLabel + "\n"
 }
 
 // PreferOwn is Text, but leaves out each change that conflicts.
@@ -109,7 +111,7 @@ func (r region) resolve(old, own, next []line) (string, bool) {
 		return textOf(own), true
 	case len(old) == 0:
 		return textOf(joinInsertions(own, next)), true
-	case len(old) == 1 && len(own) == 1 && len(next) == 1:
+	case len(old) == 1 && len(own) == 1 && len(next) == 1 && likeness(old[0], own[0]) > leastLikeness:
 		return mergeWords(old[0], own[0], next[0])
 	case len(own) > 0:
 		return "", false
@@ -125,7 +127,7 @@ func (r region) resolve(old, own, next []line) (string, bool) {
 }
 
 // joinInsertions orders the lines that both sides have inserted at one place. The owner's come first, unless the new lines would then lie
-// in a block that is not theirs.
+// in a block that is not theirs, or behind a return.
 func joinInsertions(own, next []line) []line {
 	switch {
 	case contains(own, next):
@@ -139,6 +141,9 @@ func joinInsertions(own, next []line) []line {
 	}
 	at, least := 0, 0
 	for i, l := range own {
+		if !l.isBlank() && l.bareWords()[0] == "return" && depthOf(own) >= 0 {
+			break
+		}
 		if depth := depthOf(own[:i+1]); depth <= least && !l.isComment() { // a comment belongs to the line below it
 			at, least = i+1, depth
 		}

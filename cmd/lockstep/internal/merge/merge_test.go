@@ -26,6 +26,8 @@ func TestChangesOfBothSidesAreKept(t *testing.T) {
 		"between changed lines":  {"f(a, 1)|f(b, 1)", "f(a, 2)|f(b, 2)", "f(a, 1)|new|f(b, 1)", "f(a, 2)|new|f(b, 2)"},
 		"in a removed place":     {"a|b|c|d", "a", "a|b|d", "a"},
 		"after a removed line":   {"a|b|z", "a|z", "a|b|new|z", "a|new|z"},
+		"above a return":         {"a|z", "a|own|if x {|>return|}|z", "a|new|z", "a|own|new|if x {|>return|}|z"},
+		"in the first of two":    {"g {|>a|}", "g {|>a|}|if x {|>g {|>>b|>}|}", "g {|>a|>new|}", "g {|>a|>new|}|if x {|>g {|>>b|>}|}"},
 		"above a comment":        {"a|z", "a|own|// about z|z", "a|new|z", "a|own|new|// about z|z"},
 		"after an own block":     {"f {|>a|}", "f {|>if x {|>>a|>}|}", "f {|>a|>new|}", "f {|>if x {|>>a|>}|>new|}"},
 		"before an own block":    {"f {|>a|>z|}", "f {|>a|>if x {|>>z|>}|}", "f {|>a|>new|>z|}", "f {|>a|>new|>if x {|>>z|>}|}"},
@@ -45,6 +47,7 @@ func TestConflictHasBothSides(t *testing.T) {
 	for name, c := range map[string][5]string{ // old, own, next, and the two sides of the conflict
 		"the same word":        {"f(a, 1)", "f(a, 2)", "f(a, 3)", "f(a, 2)", "f(a, 3)"},
 		"the end of a line":    {"f(a, 1)", "f(a, 1) // why", "f(a, 1) {", "f(a, 1) // why", "f(a, 1) {"},
+		"another call":         {`@ui.Bar(list, "x")`, "@mine(list)", `@ui.Bar(list, "x") {`, "@mine(list)", `@ui.Bar(list, "x") {`},
 		"in a rewritten place": {"a|b", "x", "a|new|b", "x", "a|new|b"},
 		"in a removed block":   {"f {|>a|}", "x", "f {|>a|>new|}", "x", "f {|>a|>new|}"},
 	} {
@@ -94,8 +97,8 @@ func TestRandomChangesOfDifferentLinesAllArrive(t *testing.T) {
 }
 
 func TestDiffIsWrittenAsInTheManual(t *testing.T) {
-	got := Diff("f.go", lines("a|b||c|d|f(1, 2)"), lines("a|b||new|c|d|f(1, 3)"))
-	if want := lines("+++ f.go| b| |+new|@@| d|-f(1, 2)|+f(1, 3)"); got != want {
+	got := Diff("f.go", lines("func g() {|>b {|>}||>c|>d|>f(1, 2)"), lines("func g() {|>b {|>}||>new|>c|>d|>f(1, 3)"))
+	if want := lines("+++ f.go|@@ func g() {| >b {| >}| |+>new|@@ func g() {| >d|->f(1, 2)|+>f(1, 3)"); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }

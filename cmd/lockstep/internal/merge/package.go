@@ -32,12 +32,15 @@ func Package(old, own, next Files) []File {
 	}
 	var files []File
 	for _, name := range slices.Sorted(maps.Keys(next)) {
-		if !p.merge(rendering{name, string(old[name]), string(next[name])}) {
+		if old[name] == nil && own[name] == nil {
+			files = append(files, File{Name: name, Content: next[name]})
+		} else if !p.merge(rendering{name, string(old[name]), string(next[name])}) {
 			files = append(files, File{Name: name})
 		}
 	}
+	deleted := deletedLines(old, own, next)
 	for name, r := range p.sources {
-		text := p.texts[name]
+		text := markReturned(p.texts[name], deleted)
 		before := starter.WithUnixLines(own[name])
 		if content := formatted(name, before, r.repairImports(name, text)); text != string(before) && !bytes.Equal(content, before) {
 			files = append(files, File{name, starter.WithLineEndsOf(own[name], content), conflictsIn(text)})
@@ -45,6 +48,41 @@ func Package(old, own, next Files) []File {
 	}
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	return files
+}
+
+// deletedLines returns the keys of the lines that the owner has deleted, and of which next has no more than old. A merge brings one back if
+// the generator has moved it.
+func deletedLines(old, own, next Files) map[string]bool {
+	count := func(files Files) map[string]int {
+		counts := map[string]int{}
+		for _, content := range files {
+			for _, l := range linesOf(importBlock.ReplaceAllString(string(starter.WithUnixLines(content)), "")) {
+				if !l.isBlank() && !l.closesBlock() && !l.isComment() {
+					counts[l.keyAtAnyDepth()]++
+				}
+			}
+		}
+		return counts
+	}
+	inOwn, inNext, deleted := count(own), count(next), map[string]bool{}
+	for key, inOld := range count(old) {
+		deleted[key] = inOwn[key] == 0 && inNext[key] <= inOld
+	}
+	return deleted
+}
+
+// markReturned makes a conflict of each deleted line in a text, unless it is a part of one.
+func markReturned(text string, deleted map[string]bool) string {
+	var marked strings.Builder
+	isInConflict := false
+	for _, l := range linesOf(text) {
+		isInConflict = l.text == firstMarker || isInConflict && !l.beginsWith(">>>>>>>")
+		if deleted[l.keyAtAnyDepth()] && !isInConflict {
+			l.text = withMarkers("", l.text)
+		}
+		marked.WriteString(l.text)
+	}
+	return marked.String()
 }
 
 // rendering has two versions of a generated file.
@@ -138,19 +176,6 @@ func declarationsOf(text string) map[string]string {
 		end = i
 	}
 	return declarations
-}
-
-func conflictsIn(text string) []string {
-	var conflicts []string
-	declaration := "the start of the file"
-	for line := range strings.Lines(text) {
-		if declarationStart.MatchString(line) {
-			declaration = strings.TrimSpace(line)
-		} else if line == firstMarker {
-			conflicts = append(conflicts, declaration)
-		}
-	}
-	return conflicts
 }
 
 // formatted returns Go code as gofmt writes it, and a template as "templ fmt" does if the owner's was so. A text with a mistake stays.

@@ -21,7 +21,7 @@ const (
 )
 
 func (p plan) String() string {
-	return p.listChanges() + p.resources.listSkipped() + p.listRepairs() + p.engine.String() + p.move.String()
+	return p.listChanges() + p.resources.String() + p.listRepairs() + p.engine.String() + p.move.String()
 }
 
 // listChanges returns a line for each file and each requirement.

@@ -51,6 +51,8 @@ func changeOf(r generate.Repair, f merge.File, tracked map[string]bool) change {
 	switch {
 	case f.Content == nil:
 		return c.skip("you have deleted it, and the generator has changed it")
+	case c.own == nil:
+		return c.write(created, f.Content)
 	case !tracked[c.name]:
 		return c.skip("the generator has changed it, but yours is a link or is not in Git")
 	case f.Conflicts != nil:
@@ -61,9 +63,14 @@ func changeOf(r generate.Repair, f merge.File, tracked map[string]bool) change {
 	return c.write(merged, f.Content)
 }
 
-// listSkipped names the resources that get no repairs, each with the reason.
-func (p resourcePlan) listSkipped() string {
+// String names the records that change, and the resources that get no repairs, each with the reason.
+func (p resourcePlan) String() string {
 	var b strings.Builder
+	for _, f := range p.records {
+		if f.content != nil { // each record has one such file
+			fmt.Fprintf(&b, "%-9s %s\n", "recorded", path.Dir(f.name))
+		}
+	}
 	for _, r := range p.skipped {
 		fmt.Fprintf(&b, "%-9s %s gets no repairs, because %s\n", skipped, r.Folder, strings.ReplaceAll(r.Problem.Error(), "\n", "\n  "))
 	}

@@ -97,7 +97,7 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 			return err
 		}
 	} else if len(resources.records) == 0 {
-		_, err := fmt.Fprintf(stdout, "The files are up to date with the starter of the installed Lockstep.\n%s", resources.listSkipped())
+		_, err := fmt.Fprintf(stdout, "The files are up to date with the starter of the installed Lockstep.\n%s", resources)
 		return err
 	}
 	p.resources, p.changes = resources, append(p.changes, resources.changes...)
