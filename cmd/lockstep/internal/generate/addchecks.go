@@ -16,13 +16,7 @@ func (app *application) definitionToExtend(resource name, tables schema) (reques
 	recorded := each(slices.Sorted(maps.Keys(app.records)), func(n name) string { return string(n) })
 	folder := app.packageFor(resource).folder()
 	_, hasCode := app.titles[string(resource)]
-	var parent, slice name
-	for _, other := range app.records {
-		if rest, isBelow := strings.CutPrefix(string(resource), string(other.singular)+"_"); isBelow && hasCode &&
-			slices.ContainsFunc(slices.Concat(other.fields, other.added), func(typed string) bool { return strings.HasPrefix(typed, rest+".") }) {
-			parent, slice = other.name, name(rest)
-		}
-	}
+	lines := app.linesIn(resource, tables)
 	switch meant := closest(string(resource), recorded); {
 	case exists && definition.table != "":
 		return request{}, fmt.Errorf("--add writes a migration, and %s shows the table %s, which no migration of this command has created. %s",
@@ -31,8 +25,8 @@ func (app *application) definitionToExtend(resource name, tables schema) (reques
 		return request{}, fmt.Errorf("the code of %s is not in %s: move it back there, or add the field by hand", resource, folder)
 	case exists:
 		return definition, nil
-	case parent != "":
-		return request{}, fmt.Errorf("%s are the lines of %s: write --add %[2]s %s.FIELD:TYPE", resource, parent, slice)
+	case lines != nil:
+		return request{}, fmt.Errorf("%s are the lines of %s: write --add %[2]s %s.FIELD:TYPE", resource, lines.parent.Many, lines.Slice)
 	case hasCode || tables[string(resource)] != nil:
 		return request{}, fmt.Errorf("%s has no record in %s, so add the field by hand. "+
 			`Lockstep's docs/reference/generate.md says how a generated resource gets one, under "The record"`, resource, recordsFolder)
@@ -41,6 +35,18 @@ func (app *application) definitionToExtend(resource name, tables schema) (reques
 	}
 	return request{}, fmt.Errorf("there is no resource %s%s. To create it, leave out --add",
 		resource, textIf(recorded != nil, "; those with a record are "+strings.Join(recorded, ", ")))
+}
+
+// linesIn returns the lines of a recorded resource that have a table, or nil.
+func (app *application) linesIn(table name, tables schema) *resource {
+	for _, definition := range app.records {
+		if r, err := app.declare(definition, tables); err == nil { // the columns of --table are no fields
+			if i := slices.IndexFunc(r.Lines, func(lines *resource) bool { return lines.Many == table }); i >= 0 {
+				return r.Lines[i]
+			}
+		}
+	}
+	return nil
 }
 
 // checkNewFields applies the rules for a new field to each that is typed, and refuses one that the resource or its table has.

@@ -48,14 +48,7 @@ var goldenCommands = map[string]struct {
 func TestCommandsWriteTheGoldenFiles(t *testing.T) {
 	for name, c := range goldenCommands {
 		t.Run(name, func(t *testing.T) {
-			f := newFolder(t)
-			run := f.generate
-			if strings.Contains(c.line, "--table") {
-				run = f.withSQLite(goldenTables).adopt
-			}
-			for _, line := range c.before {
-				run(line)
-			}
+			f, run := folderBefore(t, c.line, c.before)
 			before := f.files()
 			// The ending .txt hides the files from gofmt and templ.
 			got := map[string]string{"output.txt": "$ lockstep generate " + c.line + "\n" + run(c.line)}
@@ -68,6 +61,19 @@ func TestCommandsWriteTheGoldenFiles(t *testing.T) {
 			folder{t: t, path: filepath.Join("testdata", "golden", name)}.wantFiles(got)
 		})
 	}
+}
+
+// folderBefore returns a folder in which some commands have run, and the function that runs a further one.
+func folderBefore(t *testing.T, line string, before []string) (f folder, run func(line string) string) {
+	f = newFolder(t)
+	run = f.generate
+	if strings.Contains(line, "--table") {
+		run = f.withSQLite(goldenTables).adopt
+	}
+	for _, line := range before {
+		run(line)
+	}
+	return f, run
 }
 
 // wantFiles compares the folder with files. With the flag -update, it replaces its content with them first.

@@ -33,14 +33,8 @@ func (f folder) wantNoRepairs() {
 func TestEachResourceIsRenderedAgainAsItWas(t *testing.T) {
 	for name, c := range goldenCommands {
 		t.Run(name, func(t *testing.T) {
-			f := newFolder(t)
-			run := f.generate
-			if strings.Contains(c.line, "--table") {
-				run = f.withSQLite(goldenTables).adopt
-			}
-			for _, line := range append(c.before, c.line) {
-				run(line)
-			}
+			f, run := folderBefore(t, c.line, c.before)
+			run(c.line)
 			f.remove("data")
 			f.wantNoRepairs()
 		})
