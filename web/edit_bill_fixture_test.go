@@ -166,3 +166,10 @@ func onlyQty(w *editTemplate, row views.Row, l billLine) {
 func bolt() billLine  { return billLine{ID: 1, Item: "Bolt", Qty: 1} }
 func nut() billLine   { return billLine{ID: 2, Item: "Nut", Qty: 1} }
 func screw() billLine { return billLine{ID: 3, Item: "Screw", Qty: 1} }
+
+// Validate refuses only an item that is named "Banned".
+func (b bill) Validate(p *actors.Problems) {
+	for i, line := range b.Lines {
+		p.Check(fmt.Sprintf("lines.%d.item", i), line.Item != "Banned", "banned", fmt.Sprintf("Line %d is banned.", i))
+	}
+}

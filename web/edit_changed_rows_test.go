@@ -282,3 +282,12 @@ func TestE2_RefusalOfAMergedListShowsTheSavedRows(t *testing.T) {
 	s.bill.Lines = append(s.bill.Lines, nut())
 	ada.submit(422, "These are too many.", "together with the saved rows: <q>Bolt, 1; Nut, 1</q>")
 }
+
+func TestUnreadableCellBringsAdviceOnlyOnTheChangedCells(t *testing.T) {
+	s := newBillSite(t, itemAndQty, billLine{ID: 1, Item: "Banned", Qty: 1}, nut())
+	ada := s.open().set("lines.0.qty", "x").set("lines.1.item", "Banned")
+	w := ada.send(ada.address, "application/x-www-form-urlencoded", ada.values.Encode())
+	if page := w.Body.String(); strings.Contains(page, "Line 0 is banned.") || !strings.Contains(page, "Line 1 is banned.") {
+		t.Errorf("the answer is %s", page)
+	}
+}

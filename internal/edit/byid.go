@@ -62,6 +62,21 @@ type rowMerge struct {
 	removed []int   // the same for each of Removed
 }
 
+// KeepsCell reports whether a name such as "2.price" is that of an unchanged cell of a stored row. The receiver may be nil.
+func (l *List) KeepsCell(name string) bool {
+	position, cell, isCell := strings.Cut(name, ".")
+	at, err := strconv.Atoi(position)
+	if l == nil || l.ByID == nil || !isCell || err != nil || at < 0 || at >= len(l.Rows) || l.Rows[at].Item == nil {
+		return false
+	}
+	for changed := range l.Rows[at].Changed {
+		if strings.HasPrefix(cell+".", changed+".") || strings.HasPrefix(changed, cell+".") {
+			return false
+		}
+	}
+	return true
+}
+
 // findRows returns nil if the list is one field after all, because its ids do not tell which stored row is which. The receiver may be nil.
 func (l *List) findRows(f *Field, stored, value reflect.Value) *rowMerge {
 	if l == nil || l.ByID == nil || f.Row == nil || FieldsOf(f.Row).ID() == nil || len(l.Rows) != value.Len() {
