@@ -117,7 +117,8 @@ func (e extension) mergeInto(own merge.Files) (changed []file, notes []string, p
 		case f.content == nil && f.isTest():
 			notes = append(notes, fmt.Sprintf("You have deleted %s, so no test has the new fields.", f.name))
 		case f.content == nil:
-			conflicts = append(conflicts, f.name+": you have deleted this file")
+			conflicts = append(conflicts, f.name+": you have deleted this file, which needs:\n"+
+				merge.Diff(f.name, string(sourcesOf(e.before)[merged.Name]), string(sourcesOf(e.after)[merged.Name])))
 		case merged.Conflicts != nil || !templcode.IsTemplate(f.name):
 			changed = append(changed, f)
 		default:
@@ -155,7 +156,7 @@ func (app *application) recordFields(e extension) ([]file, error) {
 		return nil, err
 	}
 	lines := strings.TrimRight(string(starter.WithUnixLines(definition)), "\n") + "\n" + definitionOf(e.fields)
-	archive, err := e.archive()
+	archive, err := e.step().file()
 	return []file{archive, {definitionFile(e.Many), starter.WithLineEndsOf(definition, []byte(lines))}}, err
 }
 

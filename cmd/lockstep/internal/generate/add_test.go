@@ -165,6 +165,12 @@ func TestAddedFieldTakesNoTitleAndNoAlias(t *testing.T) {
 	}
 }
 
+func TestTwoAddedReferencesCannotRequireEachOther(t *testing.T) {
+	f := folderWithInvoices(t, "--shared")
+	f.generate("--add invoices service:references")
+	f.refuses("--add services invoice:references", "write 'invoice:references:invoices?'")
+}
+
 func TestAddedReferenceShowsNoLabelOfAnotherTeam(t *testing.T) {
 	f := folderWithInvoices(t, "--team")
 	f.generate("--add invoices parent:references:invoices?")

@@ -3,10 +3,11 @@ package generate
 // Each resource has a record, which is a folder below recordsFolder. Each later release must be able to read it.
 //
 //	definition   the arguments of the resource's commands, one on each line, which the owner corrects after a rename
-//	rendered     the files as the first command or the last update has rendered them (rendering.go)
+//	rendered     the files as the first command has rendered them (rendering.go)
 //	added_NAME   the files before and after one --add, named after its migration
 //
 // A command on one branch thus only appends lines to a text and creates a file, which Git merges with those of another branch.
+// An update renders the files of each archive again.
 
 import (
 	"errors"

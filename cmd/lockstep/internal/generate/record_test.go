@@ -20,6 +20,23 @@ func (f folder) repairs() []Repair {
 	return repairs
 }
 
+// update writes the repairs of all resources, and their records.
+func (f folder) update() {
+	f.t.Helper()
+	for _, r := range f.repairs() {
+		must(f.t, r.Problem)
+		for _, merged := range merge.Package(r.Old, r.Own, r.Next) {
+			f.write(r.Folder+"/"+merged.Name, string(merged.Content))
+		}
+		for name, content := range r.Record {
+			if f.remove(name); content != nil {
+				f.write(name, string(content))
+			}
+		}
+	}
+	f.wantNoRepairs()
+}
+
 func (f folder) wantNoRepairs() {
 	f.t.Helper()
 	for _, r := range f.repairs() {
@@ -152,26 +169,62 @@ func TestRecordsOfTwoBranchesMergeAndGetRepairs(t *testing.T) {
 		t.Fatalf("the conflicts are not those of the code alone:\n%s", out)
 	}
 
-	// A resolution has the lines of both, as the resource would have if one branch had run both commands.
+	// The owner keeps both sides, so the resource is as if one branch had run both commands.
 	f.remove("features/invoices")
 	both := folderWithInvoices(t, "")
-	both.generate("--add invoices paid:bool service:references state:enum:open,done seller:references:users")
+	both.generate("--add invoices state:enum:open,done seller:references:users paid:bool service:references")
 	must(t, os.CopyFS(filepath.Join(f.path, "features/invoices"), os.DirFS(filepath.Join(both.path, "features/invoices"))))
 	f.wantNoRepairs()
 	ownertest.Age(t, f.path, "Choose the ", "Pick the ")
-	repairs := f.repairs()
-	if len(repairs) != 1 {
-		t.Fatalf("the repairs are %v", repairs)
-	}
-	for _, merged := range merge.Package(repairs[0].Old, repairs[0].Own, repairs[0].Next) {
-		f.write("features/invoices/"+merged.Name, string(merged.Content))
-	}
+	f.update()
 	for name, want := range ownertest.Read(t, filepath.Join(both.path, "features/invoices")) {
 		if got := f.files()["features/invoices/"+name]; got != want {
 			t.Error(merge.Diff(name, want, got))
 		}
 	}
 	f.generate("--add invoices phone:string")
+}
+
+func TestBranchesThatBothUpdateWriteTheSameArchive(t *testing.T) {
+	var archives []string
+	for _, added := range []string{"phone:string", "fax:string"} {
+		f := folderWithInvoices(t, "")
+		f.generate("--add invoices " + added)
+		ownertest.Age(t, f.path, "1 to 200", "1 to 99")
+		f.update()
+		archives = append(archives, f.files()[recordsFolder+"/invoices/rendered"])
+	}
+	if archives[0] != archives[1] {
+		t.Error("the archives differ")
+	}
+}
+
+func TestRepairFollowsTheCorrectedDefinition(t *testing.T) {
+	for name, c := range map[string]struct{ migration, fields string }{
+		"renamed":       {"ALTER TABLE invoices RENAME COLUMN phone TO mobile;", "mobile:string fax:string service:references"},
+		"removed":       {"ALTER TABLE invoices DROP COLUMN phone;", "fax:string service:references"},
+		"renamed table": {"ALTER TABLE services RENAME TO offers;", "phone:string fax:string service:references:offers"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, corrected := folderWithInvoices(t, ""), folderWithInvoices(t, "")
+			f.generate("--add invoices phone:string fax:string service:references")
+			f.write("migrations/21000102000000_mine.sql", c.migration)
+			corrected.generate("--shared offers name:string")
+			corrected.generate("--add invoices " + c.fields)
+			want := ownertest.Read(t, filepath.Join(corrected.path, "features/invoices"))
+			want.Write(t, filepath.Join(f.path, "features/invoices"))
+			f.write(invoicesDefinition, corrected.files()[invoicesDefinition])
+			f.remove(recordsFolder + "/services")
+
+			ownertest.Age(t, f.path, "1 to 200", "1 to 99")
+			f.update()
+			for name, got := range ownertest.Read(t, filepath.Join(f.path, "features/invoices")) {
+				if got != want[name] {
+					t.Error(merge.Diff(name, want[name], got))
+				}
+			}
+		})
+	}
 }
 
 // The records in testdata never change. The commands only make the migrations and the folders for them.

@@ -53,6 +53,7 @@ func (r *resource) describeColumns() {
 		r.tables[string(f.of.Many)].change(string(f.Column()), func(c *column) {
 			if f.fits(*c) {
 				c.isString, c.isEnum, c.unit, c.isAdded = f.kind.order == byText, f.Values != nil, f.kind.unit, f.IsAdded
+				c.isDemanded = !f.IsOptional
 				c.hasTeamKey = c.hasTeamKey || f.StaysInTeam() // package table checks it if SQLite cannot
 			}
 		})

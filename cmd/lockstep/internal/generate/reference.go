@@ -65,10 +65,10 @@ func (f *field) closesCircle() bool {
 	return f.IsAdded && f.IsReference() && string(f.Target.Table) != own && f.of.tables.needs(string(f.Target.Table), own)
 }
 
-// needs reports whether a row of a table needs one of another, for a required column or for its label. visited are the tables that lead to it.
+// needs reports whether a row of a table needs one of another, for a required field or for its label. visited are the tables that lead to it.
 func (s schema) needs(table, other string, visited ...string) bool {
 	return table == other || !slices.Contains(visited, table) && slices.ContainsFunc(s[table], func(c column) bool {
-		return c.refersTo != "" && s.isNeeded(table, c) && s.needs(c.refersTo, other, append(slices.Clip(visited), table)...)
+		return c.refersTo != "" && (c.isDemanded || s.isNeeded(table, c)) && s.needs(c.refersTo, other, append(slices.Clip(visited), table)...)
 	})
 }
 

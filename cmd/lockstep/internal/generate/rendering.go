@@ -4,6 +4,7 @@ package generate
 // search and replace over the whole application would change a text too, and the next update would then undo that replacement.
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -40,7 +41,11 @@ type rendering struct {
 }
 
 // step is what one command has rendered. The first one has nothing before it.
-type step struct{ before, after rendering }
+type step struct {
+	archive       string // its path
+	before, after rendering
+	catalog       []byte
+}
 
 // filesAfter returns what the owner would have if they had only run the commands. It merges each step, as its command has merged it into
 // the owner's files. So it also has the fields that two branches have added, which no command has seen together.
@@ -84,25 +89,38 @@ func renderingIn(entries map[string][]byte, prefix string) rendering {
 	return r
 }
 
-// archive returns the archive of one --add.
-func (e extension) archive() (file, error) {
-	entries := rendering{e.definition(), sourcesOf(e.after)}.entries("")
-	maps.Copy(entries, rendering{e.earlier.definition(), sourcesOf(e.before)}.entries(beforeEntry))
+// file returns the archive of the step.
+func (s step) file() (file, error) {
+	entries := s.after.entries("")
+	if s.before.definition != nil {
+		maps.Copy(entries, s.before.entries(beforeEntry))
+	}
+	if s.catalog != nil {
+		entries[catalogEntry] = s.catalog
+	}
 	content, err := starter.Archive(entries)
-	return file{path.Join(recordFolder(e.Many), addedArchive+strings.TrimSuffix(path.Base(e.migration.name), ".sql")), content}, err
+	return file{s.archive, content}, err
+}
+
+// step returns the step of one --add.
+func (e extension) step() step {
+	return step{
+		archive: path.Join(recordFolder(e.Many), addedArchive+strings.TrimSuffix(path.Base(e.migration.name), ".sql")),
+		before:  rendering{e.earlier.definition(), sourcesOf(e.before)},
+		after:   rendering{e.definition(), sourcesOf(e.after)},
+	}
 }
 
 // replaceRenderings returns the archive of a resource's files, and a file without content for each other archive, which must go.
 func (app *application) replaceRenderings(r *resource, files []file) (record []file, err error) {
-	entries := rendering{r.definition(), sourcesOf(files)}.entries("")
+	first := step{archive: path.Join(recordFolder(r.Many), renderedArchive), after: rendering{r.definition(), sourcesOf(files)}}
 	if e := r.Existing; e != nil {
-		if entries[catalogEntry], err = e.db.Save(reachedFrom(e.table)); err != nil {
+		if first.catalog, err = e.db.Save(reachedFrom(e.table)); err != nil {
 			return nil, err
 		}
 	}
-	content, err := starter.Archive(entries)
-	record = each(app.archivesOfAdded(r.Many), func(name string) file { return file{name: name} })
-	return append(record, file{path.Join(recordFolder(r.Many), renderedArchive), content}), err
+	archive, err := first.file()
+	return append(each(app.archivesOfAdded(r.Many), func(name string) file { return file{name: name} }), archive), err
 }
 
 // archivesOfAdded returns the paths of the archives of --add, in the order of their migrations.
@@ -111,16 +129,32 @@ func (app *application) archivesOfAdded(resource name) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return path.Ext(name) != "" })        // an editor or Git can leave a copy
 }
 
-// readSteps returns the renderings of a record, and its catalog.
-func (app *application) readSteps(resource name) (steps []step, savedCatalog []byte, err error) {
+// readSteps returns the steps of a record.
+func (app *application) readSteps(resource name) ([]step, error) {
+	var steps []step
 	for _, archive := range append([]string{path.Join(recordFolder(resource), renderedArchive)}, app.archivesOfAdded(resource)...) {
 		content, err := os.ReadFile(filepath.Join(app.folder, archive))
 		entries, readErr := starter.ReadArchive(content)
 		if errors.Join(err, readErr) != nil {
-			return nil, nil, fmt.Errorf("%s is missing or damaged: restore it from the history of Git", archive)
+			return nil, fmt.Errorf("%s is missing or damaged: restore it from the history of Git", archive)
 		}
-		steps = append(steps, step{renderingIn(entries, beforeEntry), renderingIn(entries, "")})
-		savedCatalog = append(savedCatalog, entries[catalogEntry]...)
+		steps = append(steps, step{archive, renderingIn(entries, beforeEntry), renderingIn(entries, ""), entries[catalogEntry]})
 	}
-	return steps, savedCatalog, nil
+	return steps, nil
+}
+
+// sortSteps gives the steps of two branches the order in which a definition has their fields. A step whose fields it lacks follows the
+// one before it.
+func sortSteps(steps []step, definition []byte) {
+	lines, places, place := slices.Collect(bytes.Lines(definition)), map[string]int{}, 0
+	for _, s := range steps[1:] {
+		isOfStep := func(line []byte) bool {
+			return bytes.Contains(s.after.definition, line) && !bytes.Contains(s.before.definition, line)
+		}
+		if i := slices.IndexFunc(lines, isOfStep); i >= 0 {
+			place = i
+		}
+		places[s.archive] = place
+	}
+	slices.SortStableFunc(steps, func(a, b step) int { return places[a.archive] - places[b.archive] })
 }

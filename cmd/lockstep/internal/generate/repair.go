@@ -55,32 +55,52 @@ func (app *application) planRepair(definition request, tables schema) (Repair, e
 			return Repair{}, err
 		}
 	}
-	steps, savedCatalog, err := app.readSteps(definition.name)
+	steps, err := app.readSteps(definition.name)
 	if err != nil {
 		return Repair{}, err
 	}
-	r, today, err := app.renderAgain(definition, tables, savedCatalog)
+	r, today, err := app.renderAgain(definition, tables, steps[0].catalog)
 	if err != nil {
 		return Repair{}, fmt.Errorf("%s needs a correction: %w", definitionFile(definition.name), err)
 	}
-	old, next := filesAfter(steps), sourcesOf(today)
-	if repeated, err := app.repeat(steps, tables, savedCatalog); err == nil { // an earlier definition can name a table that is gone
-		next = filesAfter(repeated)
+	sortSteps(steps, r.definition())
+	repair := Repair{Folder: folder, Old: filesAfter(steps), Own: own, Next: sourcesOf(today)}
+	repeated, err := app.repeat(steps, tables)
+	if err != nil { // an earlier definition names a table that is gone, so the record begins again
+		record, err := app.replaceRenderings(r, today)
+		return repair.with(record), err
 	}
-	if maps.EqualFunc(old, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
+	next := filesAfter(repeated)
+	if maps.EqualFunc(repair.Old, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
 		return Repair{}, nil
 	}
-	record, err := app.replaceRenderings(r, today)
-	repair := Repair{Folder: folder, Old: old, Own: own, Next: next, Record: map[string][]byte{}}
-	for _, f := range record {
-		repair.Record[f.name] = f.content
+	// The owner has made the corrections of the definition in the code too. So the old files get them, and then differ from today's
+	// only by the generator's changes.
+	for name, old := range repair.Old {
+		repair.Old[name] = []byte(merge.PreferRemoval(string(next[name]), string(old), string(repair.Next[name])))
 	}
-	return repair, err
+	var record []file
+	for _, s := range repeated {
+		archive, err := s.file()
+		if err != nil {
+			return Repair{}, err
+		}
+		record = append(record, archive)
+	}
+	return repair.with(record), nil
 }
 
-// repeat returns the steps as today's generator would have made them. Their files thus differ from the recorded ones only by its changes,
-// and not by a correction of the definition, or by the way in which the fields of two branches have met.
-func (app *application) repeat(steps []step, tables schema, savedCatalog []byte) ([]step, error) {
+func (r Repair) with(record []file) Repair {
+	r.Record = map[string][]byte{}
+	for _, f := range record {
+		r.Record[f.name] = f.content
+	}
+	return r
+}
+
+// repeat returns the steps as today's generator would have made them. They stay apart, so that two branches which update to one release
+// write the same archives, whichever fields they have added.
+func (app *application) repeat(steps []step, tables schema) ([]step, error) {
 	repeated := slices.Clone(steps)
 	known := map[string]merge.Files{"": nil} // by definition
 	for i := range repeated {
@@ -90,7 +110,7 @@ func (app *application) repeat(steps []step, tables schema, savedCatalog []byte)
 				if err != nil {
 					return nil, err
 				}
-				_, files, err := app.renderAgain(definition, tables, savedCatalog)
+				_, files, err := app.renderAgain(definition, tables, repeated[i].catalog)
 				if err != nil {
 					return nil, err
 				}

@@ -37,6 +37,7 @@ type column struct {
 	isTitle    bool   // its field in the application's code has the fieldtag title
 	isTeam     bool   // it has the team of its row; markTeams sets it
 	hasTeamKey bool   // with team_id, it is a foreign key, or a unique key if it is the id
+	isDemanded bool   // a record says that its form requires a value
 	unit       string // "cents" if a record says so, or if its line ends with that comment
 
 	refersToOwned bool // the rows of refersTo have owners; only label sets it

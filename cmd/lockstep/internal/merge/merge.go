@@ -42,6 +42,16 @@ func PreferOwn(old, own, next string) string {
 	return combine(old, own, next, func(own, _ string) string { return own })
 }
 
+// PreferRemoval is PreferOwn, but also removes the lines that own has changed and next has removed.
+func PreferRemoval(old, own, next string) string {
+	return combine(old, own, next, func(own, next string) string {
+		if next == "" {
+			return ""
+		}
+		return own
+	})
+}
+
 // Equal reports whether two texts differ at most in the spaces between their words.
 func Equal(a, b string) bool { return equal(linesOf(a), linesOf(b)) }
 
@@ -105,8 +115,8 @@ func (r region) apply(old []line, edits []edit) []line {
 // resolve returns the text of the region with the edits of both sides, and reports whether there is one.
 func (r region) resolve(old, own, next []line) (string, bool) {
 	switch {
-	case len(r.own) == 0:
-		return textOf(next), true
+	case len(r.own) == 0: // lines that the owner has put into a block, such as a guard, must not turn up outside of it
+		return textOf(next), len(next) > 0 || slices.EqualFunc(old, own, func(a, b line) bool { return a.indentation() == b.indentation() })
 	case len(r.next) == 0, equal(own, next):
 		return textOf(own), true
 	case len(old) == 0:

@@ -102,3 +102,16 @@ func TestDiffIsWrittenAsInTheManual(t *testing.T) {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
+
+func TestLineDoesNotLeaveTheOwnersBlockWithoutAConflict(t *testing.T) {
+	if got := Text(lines("a|b|c"), lines("guard {|>a|}|b|c"), lines("b|c|a")); !strings.Contains(got, firstMarker+"\ta\n") {
+		t.Errorf("got\n%s", got)
+	}
+}
+
+func TestConflictIsNamedAfterItsDeclaration(t *testing.T) {
+	text := lines("var a|"+firstMarker+"=======|// about f|func f() {|}") + ">>>>>>>\n" + lines("func g() {|"+firstMarker+">x|=======") + ">>>>>>>\n}\n"
+	if got := conflictsIn(text); !slices.Equal(got, []string{"func f() {", "func g() {"}) {
+		t.Errorf("got %q", got)
+	}
+}

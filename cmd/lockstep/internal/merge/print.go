@@ -53,7 +53,8 @@ func conflictsIn(text string) []string {
 	lines := linesOf(text)
 	for i, l := range lines {
 		if l.text == firstMarker {
-			conflicts = append(conflicts, declarationAround(lines[:i]))
+			code := slices.IndexFunc(lines[i+1:], func(l line) bool { return !l.isBlank() && !l.isComment() && !l.beginsWith("=======") })
+			conflicts = append(conflicts, declarationAround(lines[:i+2+code]))
 		}
 	}
 	return conflicts

@@ -66,9 +66,9 @@ func changeOf(r generate.Repair, f merge.File, tracked map[string]bool) change {
 // String names the records that change, and the resources that get no repairs, each with the reason.
 func (p resourcePlan) String() string {
 	var b strings.Builder
-	for _, f := range p.records {
-		if f.content != nil { // each record has one such file
-			fmt.Fprintf(&b, "%-9s %s\n", "recorded", path.Dir(f.name))
+	for i, f := range p.records {
+		if folder := path.Dir(f.name); i == 0 || folder != path.Dir(p.records[i-1].name) {
+			fmt.Fprintf(&b, "%-9s %s\n", "recorded", folder)
 		}
 	}
 	for _, r := range p.skipped {
