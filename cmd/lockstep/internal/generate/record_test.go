@@ -227,6 +227,25 @@ func TestRepairFollowsTheCorrectedDefinition(t *testing.T) {
 	}
 }
 
+func TestRenamedResourceGetsRepairsUnderItsNewName(t *testing.T) {
+	f, renamed := folderWithInvoices(t, ""), newFolder(t)
+	renamed.generate("bills subject:string price:money")
+	f.write("migrations/21000102000000_mine.sql", "ALTER TABLE invoices RENAME TO bills;")
+	f.remove("features/invoices")
+	must(t, os.Rename(filepath.Join(f.path, recordFolder("invoices")), filepath.Join(f.path, recordFolder("bills"))))
+	want := renamed.files()
+	for _, name := range append(strings.Fields(filesOf("bills")), definitionFile("bills")) {
+		f.write(name, want[name])
+	}
+	ownertest.Age(t, f.path, "Again: showList, Flash", "Again: nil, Flash")
+	f.update()
+	for name := range strings.FieldsSeq(filesOf("bills")) {
+		if got := f.files()[name]; got != want[name] && !strings.HasSuffix(name, "_templ.go") {
+			t.Error(merge.Diff(name, want[name], got))
+		}
+	}
+}
+
 // The records in testdata never change. The commands only make the migrations and the folders for them.
 func TestRecordsOfEarlierReleasesAreRead(t *testing.T) {
 	f := newFolder(t).withSQLite(goldenTables)

@@ -49,11 +49,13 @@ type step struct {
 
 // filesAfter returns what the owner would have if they had only run the commands. It merges each step, as its command has merged it into
 // the owner's files. So it also has the fields that two branches have added, which no command has seen together.
-func filesAfter(steps []step) merge.Files {
+// The files get the name of a package, because the owner may have renamed the resource.
+func filesAfter(steps []step, packageName string) merge.Files {
 	files := merge.Files{}
 	for _, s := range steps {
 		for name, after := range s.after.files {
-			files[name] = []byte(merge.PreferOwn(string(s.before.files[name]), string(files[name]), string(after)))
+			today := packageName + name[strings.IndexAny(name, "_."):]
+			files[today] = []byte(merge.PreferOwn(string(s.before.files[name]), string(files[today]), string(after)))
 		}
 	}
 	return files

@@ -64,13 +64,13 @@ func (app *application) planRepair(definition request, tables schema) (Repair, e
 		return Repair{}, fmt.Errorf("%s needs a correction: %w", definitionFile(definition.name), err)
 	}
 	sortSteps(steps, r.definition())
-	repair := Repair{Folder: folder, Old: filesAfter(steps), Own: own, Next: sourcesOf(today)}
+	repair := Repair{Folder: folder, Old: filesAfter(steps, r.Package), Own: own, Next: sourcesOf(today)}
 	repeated, err := app.repeat(steps, tables)
 	if err != nil { // an earlier definition names a table that is gone, so the record begins again
 		record, err := app.replaceRenderings(r, today)
 		return repair.with(record), err
 	}
-	next := filesAfter(repeated)
+	next := filesAfter(repeated, r.Package)
 	if maps.EqualFunc(repair.Old, next, func(a, b []byte) bool { return merge.Equal(string(a), string(b)) }) {
 		return Repair{}, nil
 	}
