@@ -40,7 +40,7 @@ func (app *application) definitionToExtend(resource name, tables schema) (reques
 // linesIn returns the lines of a recorded resource that have a table, or nil.
 func (app *application) linesIn(table name, tables schema) *resource {
 	for _, definition := range app.records {
-		if r, err := app.declare(definition, tables); err == nil { // the columns of --table are no fields
+		if r, err := app.declare(definition, tables); err == nil { // it fails for the columns of --table
 			if i := slices.IndexFunc(r.Lines, func(lines *resource) bool { return lines.Many == table }); i >= 0 {
 				return r.Lines[i]
 			}

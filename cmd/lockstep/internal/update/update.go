@@ -10,7 +10,8 @@
 // (oldnames.go). It loses its copy of the engine of the lists (engine.go), and can get a third starter in its place (aliases.go).
 //
 // The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
-// (merge.go). Generated resources have records of their own (resources.go). It then writes all, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
+// (merge.go). Generated resources have records of their own (resources.go). It then writes all, completes go.mod and builds (build.go).
+// Git's index ends as after "git merge" (git.go).
 //
 // docs/reference/update.md describes the result.
 package update
