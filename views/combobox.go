@@ -6,7 +6,6 @@ import (
 	"html"
 	"io"
 	"net/url"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,7 +39,7 @@ type Choice struct {
 	Label string // is shown, as text
 }
 
-// Choices are the records of a [Combobox]. A visitor can send any text and any id, so both methods must find only what that visitor may
+// Choices are the records of a [Combobox] or a [Picker]. A visitor can send any text and any id, so both methods must find only what they may
 // see. They get the context of the render, so they can call [Read]. If one returns an error, the render fails. An error of Read about a
 // missing row, or about parameters that are too long, only means that nothing was found.
 type Choices interface {
@@ -79,7 +78,7 @@ func newCombobox(given combobox) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		c := given
 		c.label = Translate(ctx, c.label)
-		if err := c.load(ctx); err != nil {
+		if err := c.load(withLookups(ctx, c.name, c.value)); err != nil {
 			return fmt.Errorf("combobox %q: %w", c.name, err)
 		}
 		return c.write(ctx, w)
@@ -101,12 +100,11 @@ type combobox struct {
 
 // load reads the records that the combobox shows.
 func (c *combobox) load(ctx context.Context) (err error) {
-	if v := reflect.ValueOf(c.value); v.IsValid() && !v.IsZero() {
-		id := first(form.Element{Type: "select"}.Format(c.value))
+	if id := first(idsIn(c.value)); id != "" {
 		if c.initial, err = c.lookUp(ctx, id); err != nil {
 			return err
 		}
-		if id != "" && c.initial.ID == "" { // a submit would otherwise remove the stored id
+		if c.initial.ID == "" { // a submit would otherwise remove the stored id
 			c.initial = Choice{id, Translate(ctx, textCurrentEntry)}
 		}
 	}
@@ -116,13 +114,18 @@ func (c *combobox) load(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	var text string
 	if search := WasAll(ctx, form.ComboboxSearch+c.name); len(search) > 0 {
-		c.text = search[0]
+		text = search[0]
 	} else if Was(ctx, c.name) == "" { // otherwise the text is the label of the chosen record
-		c.text = Was(ctx, form.ComboboxText+c.name)
+		text = Was(ctx, form.ComboboxText+c.name)
 	}
-	if strings.TrimSpace(c.text) == "" {
-		c.text = ""
+	return c.loadResults(ctx, text)
+}
+
+func (c *combobox) loadResults(ctx context.Context, text string) (err error) {
+	if strings.TrimSpace(text) != "" {
+		c.text = text
 	}
 	c.results, err = c.search(ctx)
 	if err = usererror.Checked(err); isFailure(err) {
@@ -196,8 +199,7 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 
 	searchLabel := texts.Fill(Translate(ctx, textSearchFor), "{label}", c.label)
 	b.WriteString(`<noscript><label>` + escapeText(searchLabel) + ` <input type="search" name="` + escapeText(form.ComboboxSearch+c.name) +
-		`" value="` + escapeText(c.text) + `"` + limit + `></label> <button name="` + FieldRerender + `" value="` +
-		escapeText("search:"+c.name) + `" formnovalidate>` + escapeText(Translate(ctx, textSearch)) + `</button></noscript>`)
+		`" value="` + escapeText(c.text) + `"` + limit + `></label> ` + c.searchButton(ctx) + `</noscript>`)
 
 	b.WriteString(`<span data-ls-select><span data-ls-results="` + escapeText(c.text) + `">` + escapeText(c.summary(ctx)) + `</span>` +
 		`<label>` + label + ` <select aria-label="` + label + `" autocomplete="off"` + required)
@@ -205,7 +207,7 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	b.WriteString(`><option value="">` + escapeText(Translate(ctx, textNothingChosen)) + `</option>`)
-	shown := c.results[:min(len(c.results), maxChoices)]
+	shown := c.shown()
 	isWritten, match := map[string]bool{"": true}, c.match()
 	for i, choice := range slices.Concat(shown, []Choice{c.chosen, c.initial}) {
 		if !isWritten[choice.ID] {
@@ -217,6 +219,14 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 	b.WriteString(`</select></label></span></lockstep-combobox>`)
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+func (c *combobox) shown() []Choice { return c.results[:min(len(c.results), maxChoices)] }
+
+// searchButton returns the button for visitors without JavaScript.
+func (c *combobox) searchButton(ctx context.Context) string {
+	return `<button name="` + FieldRerender + `" value="` + escapeText("search:"+c.name) + `" formnovalidate>` +
+		escapeText(Translate(ctx, textSearch)) + `</button>`
 }
 
 // summary returns the sentence about the number of results, or "" if nothing was searched for.

@@ -74,6 +74,7 @@ type rendering struct {
 	rendered    *form.Page        // receives the forms of a refusal's page; may be nil
 
 	fieldLines map[string]mistake.Stack // see noteLine
+	answers    map[any]any              // see withLookups
 }
 
 // operations are the names of the components and values inside HTML that viewers share.

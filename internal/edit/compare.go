@@ -7,7 +7,7 @@ func (e Edit) Compare(f *Field, before, after reflect.Value, p Precision) {
 	from, to := f.Get(before), f.Get(after)
 	e.Values[f.Name] = clone(to, 0)
 	if !p.isEqual(f, from, to) {
-		e.Changes[f.Name] = Change{Base: new(p.BaseOf(f, from)), List: p.compareRows(f, from, to), Nil: nilAround(f, after)}
+		e.Changes[f.Name] = Change{Base: new(p.BaseOf(f, from)), List: p.compareRows(f, from, to), Set: SetOf(f, from), Nil: nilAround(f, after)}
 	}
 }
 

@@ -78,6 +78,8 @@ func (c Change) apply(f *Field, record, value reflect.Value, overrules bool) *Co
 	stored := f.Get(record)
 	found := c.Base.BaseOf(f, stored)
 	switch rows := c.List.findRows(f, stored, value); {
+	case c.Set != nil && f.IsMany: // in a stored edit of another build, the field can have had another type
+		f.Set(record, c.Set.merge(stored, value))
 	case c.List != nil && found != *c.Base && found.Sum == c.List.Result:
 	case rows != nil:
 		if disputes := rows.disputes(); len(disputes) > 0 && found != *c.Base && !overrules {

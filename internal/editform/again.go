@@ -60,7 +60,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		if s := stored.fields[f.Name]; f.Row == nil && (s == nil || s.IsFixed != now.IsFixed) { // an entry has added or enabled the field
 			pristine = r
 		} else if f.Row == nil && q.isDisputed(f.Name) {
-			now.Base, now.Untouched = s.Base, s.Untouched
+			now.Base, now.Set, now.Untouched = s.Base, s.Set, s.Untouched
 		}
 		if q.isDisputed(f.Name) && len(r.disputesOf(q, f.Name)) == 0 {
 			now.allowEchoes(q.values[f.Name])

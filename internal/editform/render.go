@@ -121,7 +121,7 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 	}
 	value, precision := r.shownValue(name, f, n.values)
 	if !item.IsValid() && !s.IsSecret {
-		s.Base = new(precision.BaseOf(f, value))
+		s.Base, s.Set = new(precision.BaseOf(f, value)), edit.SetOf(f, value)
 	}
 	s.Unoffered = unoffered(f, value, n.values)
 	return s

@@ -59,7 +59,8 @@ type seen struct {
 	Rows      []seenRow       `json:"r,omitempty"`    // of a list, one for each item
 	IsSaved   bool            `json:"s,omitempty"`    // the rows are those of a submit, and have its keys
 
-	IDs *idList `json:"d,omitempty"` // nil unless it is a list that is merged by the ids of its rows
+	IDs *idList   `json:"d,omitempty"`   // nil unless it is a list that is merged by the ids of its rows
+	Set *edit.Set `json:"set,omitempty"` // nil unless it is a slice that is merged by its elements
 
 	// Of a cell in such a list:
 	IsOwn      bool `json:"own,omitempty"` // its base comes from a save or a choice of the user, so it can be newer than any rendering
@@ -98,6 +99,7 @@ const noRow = -1
 //	SEALED     the rest. It is encrypted, because the digest of a list includes fields that the page does not show.
 //
 // For a list with IDs, UNTOUCHED ends with idMark and the name of the id, from which the client learns how the list is merged.
+// For a Set, it ends with idMark alone.
 type token struct {
 	destination
 	seen
@@ -125,6 +127,8 @@ func (f Form) write(name string, t token) string {
 	untouched := string(t.Untouched)
 	if t.Untouched = ""; t.IDs != nil {
 		untouched += idMark + t.IDs.Name
+	} else if t.Set != nil {
+		untouched += idMark
 	}
 	return spelling.EncodeToString(stored) + "." + untouched + "~" + f.seal(FieldBase+name, untouched, t)
 }

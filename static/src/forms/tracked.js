@@ -26,6 +26,9 @@ const byForm = new WeakMap();
 /** @type {WeakMap<Element, TrackedField>} an update can move a control with its entry into another form element */
 const byControl = new WeakMap();
 
+/** Reports whether the server merges a field by its elements, which has no conflicts. @param {string} token */
+const isSet = (token) => token.includes("*~");
+
 export class TrackedField {
 	/** @type {Set<object>} the open submits that change the field. A rendering can be from before or after each. */
 	saves = new Set();
@@ -115,7 +118,8 @@ export class TrackedField {
 	/** Reports whether the user has to choose between their entry and the newest rendering. */
 	get hasConflict() {
 		if (this.verdict?.message || this.disputes?.length) return true;
-		const isByOther = this.#isOvertaken && !this.#isAhead && (!(this.saves.size || this.merges) || !!this.refusal);
+		const serverDecides = this.saves.size || this.merges || isSet(this.token);
+		const isByOther = this.#isOvertaken && !this.#isAhead && (!serverDecides || !!this.refusal);
 		return (
 			(isByOther || !!this.refusal?.isUnseen) &&
 			this.values !== this.newest.values &&

@@ -5,6 +5,7 @@ import { watchAutosaves } from "./autosave.js";
 import { watchComboboxes } from "./combobox.js";
 import { watchConfirmations } from "./confirm.js";
 import { watchBoxes } from "./follow.js";
+import { watchPickers } from "./picker.js";
 import { watchTimes } from "./time.js";
 import { watchTyping } from "./typing.js";
 import { watchUnsaved } from "./leave_warning.js";
@@ -15,6 +16,7 @@ export function startInteractions() {
 	watchUnsaved();
 	watchTyping();
 	watchComboboxes();
+	watchPickers();
 	watchTimes();
 	watchBoxes();
 }
