@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
-	"github.com/lockstep-go/lockstep/table/internal/visibility"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -20,6 +19,7 @@ import (
 type Source struct {
 	Table  string
 	Label  string            // SQL for what users see; a row without a label is not offered
+	Parent string            // SQL for a text that follows each label in parentheses and is searched too, such as a site's customer, or ""
 	Detail string            // SQL for a text that follows the label of choices whose labels are equal, or ""
 	Order  string            // SQL to sort by, or "" for the order in which a list has the labels
 	Reads  map[string]string // the tables of subqueries in this SQL, in the form of Def.Reads
@@ -33,7 +33,7 @@ type Source struct {
 	Key       KeyType
 }
 
-// Choices is the live query behind the combobox of a reference.
+// Choices is the live query behind the combobox of a reference, or the picker of tags.
 type Choices[S ~string] struct {
 	*livequery.Query[lookup, []views.Choice]
 	choices *untypedChoices
@@ -52,13 +52,6 @@ type untypedChoices struct {
 	audience audience
 }
 
-// lookup is one question of a combobox.
-type lookup rows.Lookup
-
-func (l lookup) scopeID() string { return l.Scope }
-
-func (l lookup) viewer() Viewer { return Viewer(l.Viewer) }
-
 // NewChoices defines a live query with a name, for labels of the type L. It shows, orders and searches them as a list does. The scope is
 // that of the table which has the reference. It panics about a mistake in the Source.
 //
@@ -76,13 +69,14 @@ func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *
 		label = label.Elem()
 	}
 	source := &rows.Source{
-		Table: s.Table, Label: s.Label, LabelType: label, Detail: s.Detail, Order: s.Order,
+		Table: s.Table, Label: s.Label, LabelType: label, Parent: s.Parent, Detail: s.Detail, Order: s.Order,
 		KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key), InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
 		Rules: scope.rules(),
 	}
 	tables := reads{s.Table: ""}
 	if scope.column != "" && !s.IsShared && s.Where == "" {
 		source.InScope, tables[s.Table] = statement.Quote(s.Table)+"."+statement.Quote(scope.column)+" = ?", scope.column
+		source.ScopeColumn = scope.column
 		scope.addDefaultRule(s.Table)
 	}
 	tables.add(s.Reads)
@@ -131,38 +125,8 @@ func (c *untypedChoices) check(ctx context.Context, tx *sql.Tx, scope, field, id
 	return c.source.Check(ctx, tx, c.source.Rules.SightOf(viewer), scope, field, id)
 }
 
-// In returns what a combobox offers in a scope. It reads with the rights of the viewer, so a component that has it must be PerViewer.
+// In returns what a combobox or a picker offers in a scope. It reads with the rights of the viewer, so a component that has it must
+// be PerViewer. The comboboxes of all lines of a form share their reads.
 func (c *Choices[S]) In(scope S) views.FirstChoices {
-	return offer{c.choices, string(scope)}
-}
-
-// offer implements views.FirstChoices.
-type offer struct {
-	choices *untypedChoices
-	scope   string
-}
-
-func (o offer) read(ctx context.Context, l lookup) ([]views.Choice, error) {
-	ctx, viewer, err := o.choices.audience.least(ctx, o.scope)
-	if err != nil {
-		return nil, err
-	}
-	l.Scope, l.Viewer = o.scope, visibility.Viewer(viewer)
-	return views.Read(ctx, o.choices.query.With(l))
-}
-
-func (o offer) First(ctx context.Context, limit int) ([]views.Choice, error) {
-	return o.Search(ctx, "", limit)
-}
-
-func (o offer) Search(ctx context.Context, text string, limit int) ([]views.Choice, error) {
-	return o.read(ctx, lookup{Text: text, Limit: limit})
-}
-
-func (o offer) Label(ctx context.Context, id string) (string, error) {
-	found, err := o.read(ctx, lookup{ID: id, Limit: 1})
-	if len(found) == 0 {
-		return "", err
-	}
-	return found[0].Label, nil
+	return offer{choices: c.choices, scope: string(scope)}
 }

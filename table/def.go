@@ -61,7 +61,13 @@ func (u *Users) forRows() rows.Users {
 //	read    Insert and Update leave the column to the database, and to Set
 //	search  the list's search looks here
 //	sort    the list can be sorted by the field's name in JSON; the tag order can give other SQL for that
+//	filter  the address of the list can have a value for it: see [ListState]
 //	export  the CSV has the column, under the tag label or else the name in JSON
+//
+// A number with the tag sum adds up a number of each of the [Lines], or the product of several. An integer rounds each line, and a line
+// with an empty factor counts as 0. It can have 15 digits, and a write that exceeds those is refused. See [Table.EnteredSum] too.
+//
+//	Total Money `json:"total" db:"-" sum:"lines.quantity*price" fieldtag:"sort,export" form:"server"`
 //
 // The column of an actors.File is "text REFERENCES stored_files", and needs an index. See [FileEdit] too.
 //
@@ -72,8 +78,9 @@ type Def struct {
 	Enums       Enums      // are sorted in the order of their values
 	References  References // Insert and Update refuse an id that is not among the choices, because a visitor can send any
 	Lines       Lines      // are read and stored with their row
+	Tags        Tags       // the same
 
-	// Reads has the further tables that joins, expressions and filters read. The live queries know those of Lines, and those of
+	// Reads has the further tables that joins, expressions and filters read. The live queries know those of Lines and Tags, and those of
 	// References that a join or an expression names. The value is the table's column with the scope's id, or "" if rows of other scopes
 	// are read too. If a table is missing, the live queries fail in tests.
 	Reads map[string]string
@@ -110,7 +117,8 @@ type Visible map[string]string
 type Enums map[string][]string
 
 // References has the rows to which fields can refer, by their names in JSON. Insert and Update accept the empty id. So let Validate
-// refuse it if the reference is required, which also tells an import that it needs the column. Otherwise give the field the fieldtag null.
+// refuse it if the reference is required, which also tells an import that it needs the column. The empty id is stored as NULL if the column has
+// a foreign key, or if the field has the fieldtag null.
 type References map[string]AnyChoices
 
 // Lines has the tables whose rows are edited in the form of their parent, by the name in JSON of the parent's slice:
@@ -132,6 +140,25 @@ type LineTable struct {
 // not have form:"server", because the form sends it.
 func NewLines[T any](parentColumn string, def Def) *LineTable {
 	return &LineTable{reflect.TypeFor[T](), parentColumn, def}
+}
+
+// Tags has the fields that refer to any number of rows of another table, which is a many-to-many relation, by their names in JSON. Such a
+// field has the ids, in no useful order. A second one gets the labels of those that the viewer sees:
+//
+//	TagIDs []string       `json:"tag_ids" db:"-" fieldtag:"filter" merge:"set" label:"Tags"`
+//	Tags   []views.Choice `json:"tags" db:"-" fieldtag:"search,export" form:"server"`
+//
+// Each read fills both, and Insert and Update store the ids as they store a reference. With the tag merge, two users who edit them with
+// a views.Picker have no conflict.
+type Tags map[string]TagTable
+
+// TagTable has a row for each tag of each row, with the column of their scope. It needs no id.
+type TagTable struct {
+	Name      string
+	RowColumn string     // has the id of the row, and needs ON DELETE CASCADE
+	TagColumn string     // has the id of the tag
+	Labels    string     // the name in JSON of the field for the labels
+	Choices   AnyChoices // of another table, with labels of the type string
 }
 
 // Existing describes a table that other programs use too. It needs neither id nor created. Reading accepts whatever those programs have
@@ -186,11 +213,17 @@ func (d Def) forRows(row reflect.Type) rows.Def {
 	def := rows.Def{
 		Row: row, FileEdit: reflect.TypeFor[FileEdit](),
 		Name: d.Name, Alias: d.Alias, Joins: strings.Join(d.Joins, "\n"), Enums: d.Enums, Parent: d.Parent,
-		References: map[string]*rows.Source{}, Lines: map[string]rows.Def{},
+		References: map[string]*rows.Source{}, Lines: map[string]rows.Def{}, Tags: map[string]rows.TagTable{},
 		Access: rows.Access{Readers: d.Readers, Visible: d.Visible, Follows: d.Follows, Reads: d.Reads, History: d.History},
 	}
 	for field, choices := range d.References {
 		def.References[field] = choices.untyped().source
+	}
+	for field, tags := range d.Tags {
+		def.Tags[field] = rows.TagTable{Name: tags.Name, RowColumn: tags.RowColumn, TagColumn: tags.TagColumn, Labels: tags.Labels}
+		if tags.Choices != nil {
+			def.References[field] = tags.Choices.untyped().source
+		}
 	}
 	for field, lines := range d.Lines {
 		line := lines.def.forRows(lines.row)

@@ -4,10 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"net/http"
-	"net/url"
 	"reflect"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -18,44 +15,48 @@ import (
 
 // ListState is what a page shows of a list. Make it with [Table.StateOf], because it can get more fields. Pages with equal states share
 // one read.
+//
+// A field with the fieldtag filter has a parameter with its name in JSON:
+//
+//	status=paid                              an enum
+//	active=yes                               a bool, also with no
+//	customer_id=ID                           a reference or tags, also with none, and with me if they refer to the Users of the scope
+//	due-from=2027-03-01&due-to=2027-03-31    a date or a time, including both days; either can be missing
 type ListState[S ~string] struct {
 	Scope  S      `json:"scope"`
 	Viewer Viewer `json:"viewer,omitzero"`
 	Search string // the parameter q of the address
 	Sort   string // "price", "-price" for descending, or "" for the newest first
 	Page   int    // from 1
+
+	Filters string `json:",omitzero"` // the parameters of the filters, encoded as in an address
+	Me      string `json:",omitzero"` // the id of the user, if a filter has the value me
+
+	// From is the parameter from. If the list stands on the page of a row, that is the list from which the user came to the page. URL keeps
+	// it, and the live query ignores it. It is a visitor's text, so check it before you lead there.
+	From string `json:",omitzero"`
 }
 
-// StateOf returns the scope and the viewer of a request, with the parameters q, sort and page of its page's address. A parameter that it does not
+// StateOf returns the scope and the viewer of a request, with the parameters of its page's address. A parameter that it does not
 // understand gets its default.
 func (t *Table[T, S]) StateOf(r *http.Request) ListState[S] {
-	state := t.table.StateOf(web.PageURL(r))
+	state := t.table.StateOf(r.Context(), web.PageURL(r))
 	scope, viewer := t.table.viewOf(r)
-	return ListState[S]{S(scope), viewer, state.Search, state.Sort, state.Page}
+	return ListState[S]{S(scope), viewer, state.Search, state.Sort, state.Page, state.Filters, state.Me, state.From}
 }
 
-// List returns the query for all pages of a list, with its search and its order. It has the rows that the state's Viewer sees.
+// List returns the query for all pages of a list, with its search, its filters and its order. It has the rows that the state's Viewer sees.
 func (t *Table[T, S]) List(state ListState[S]) Query[T] {
-	return Query[T]{t.table.seenBy(string(state.Scope), state.Viewer).List(state.Search, state.Sort)}
+	return Query[T]{t.table.seenBy(string(state.Scope), state.Viewer).List(state.forRows())}
 }
 
 // URL returns the address of the list at a path in this state.
 func (s ListState[S]) URL(path string) string {
-	return listURL(path, s.Search, s.Sort, s.Page)
+	return s.forRows().URL(path)
 }
 
-func listURL(path, search, sort string, page int) string {
-	query := url.Values{}
-	if search != "" {
-		query.Set("q", search)
-	}
-	if sort != "" {
-		query.Set("sort", sort)
-	}
-	if page > 1 {
-		query.Set("page", strconv.Itoa(page))
-	}
-	return strings.TrimSuffix(path+"?"+query.Encode(), "?")
+func (s ListState[S]) forRows() rows.State {
+	return rows.State{Search: s.Search, Sort: s.Sort, Page: s.Page, Filters: s.Filters, Me: s.Me, From: s.From}
 }
 
 // Ref names the row of this list with an id.
@@ -68,6 +69,8 @@ func (s ListState[S]) scopeID() string { return string(s.Scope) }
 func (s ListState[S]) viewer() Viewer { return s.Viewer }
 
 func (s ListState[S]) listState() ListState[S] { return s } //nolint:unused // NewList calls it through Filter
+
+func (s *ListState[S]) forgetOrigin() { s.From = "" }
 
 // Filter is a [ListState], or a struct that embeds one beside your own filters. It is the parameter of a live query, so JSON must
 // preserve it.
@@ -100,6 +103,9 @@ func NewList[F Filter[S], T any, S ~string](name string, t *Table[T, S], query f
 
 // With addresses the page for a filter, for views.Object.
 func (l *List[F, T, S]) With(filter F) actors.Ref[Page[T]] {
+	if state, ok := any(&filter).(interface{ forgetOrigin() }); ok {
+		state.forgetOrigin()
+	}
 	return actors.LiveQueryRef(l.Actor(), filter)
 }
 

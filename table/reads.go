@@ -32,6 +32,10 @@ func (d Def) listReads(row reflect.Type, scopeColumn string) reads {
 	for lines := range maps.Values(d.Lines) {
 		all.add(reads{lines.def.Name: scopeColumn})
 	}
+	for tags := range maps.Values(d.Tags) {
+		all.add(reads{tags.Name: scopeColumn})
+		all.add(tags.Choices.untyped().reads)
+	}
 	for _, choices := range d.allReferences() {
 		if c := choices.untyped(); d.mentions(row, c.source.Table) {
 			all.add(c.reads)

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/visibility"
+	"github.com/lockstep-go/lockstep/views"
 )
 
 // Table is a table whose rows are of the struct type T, and belong to an S. It is safe for concurrent use.
@@ -113,7 +114,14 @@ func (t *Table[T, S]) FileLimit(field string) string {
 	return t.table.FileLimit(field)
 }
 
-// Clean is the fill function of a form that adds a row. With it, Validate sees the texts as Insert stores them. It returns nil.
+// EnteredSum returns the field with the tag sum and a name in JSON as pages show it, for the lines that the form around ctx has now. The
+// row is the form's initial one, as in views.Entered. A number that cannot be read counts as 0, and a sum that is too large is "".
+func (t *Table[T, S]) EnteredSum(ctx context.Context, row T, field string) string {
+	entered, _ := views.Entered(ctx, "", row)
+	return t.table.DisplaySum(&entered, field)
+}
+
+// Clean is the fill function of a form that adds a row. With it, Validate sees the texts as Insert stores them, and the sums. It returns nil.
 func (t *Table[T, S]) Clean(_ *http.Request, row *T) error {
 	t.table.Clean(row)
 	return nil

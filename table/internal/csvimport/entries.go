@@ -74,6 +74,8 @@ func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) 
 	entered, refusals := url.Values{}, map[string]string{}
 	for _, f := range r.fields {
 		switch {
+		case f.IsTags:
+			entered[f.Name], refusals[f.Name] = r.resolveTags(&e, f, labels)
 		case f.IsReference:
 			id, refusal := e.resolve(r.into.Locale, f, r.labelIn(row, f), r.imp.presetOf(f.Name), labels)
 			entered.Set(f.Name, id)
@@ -144,6 +146,8 @@ func (e *entry) resolve(l *locale.Locale, f rows.ImportField, title, preset stri
 		return "", ""
 	case f.HasKeys:
 		refusal = l.Say(textUnknownKey, "{label}", f.Label)
+	case len(ids) > 1 && f.HasParent:
+		refusal = l.Say(textSeveral) + " " + l.Say(textAddParent)
 	case len(ids) > 1 || len(inFile) > 1:
 		refusal = l.Say(textSeveral)
 	default:

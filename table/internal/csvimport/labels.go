@@ -75,11 +75,11 @@ func (r run) readChoices(ctx context.Context, references []rows.ImportField) (ta
 		}
 		for _, choice := range choices {
 			if f.HasKeys {
-				choice.Label, choice.Detail = choice.ID, ""
+				choice = rows.Choice{ID: choice.ID, Label: choice.ID, OwnLabel: choice.ID}
 			}
-			offered.addLabel(labelOf(f.Name, choice.FullLabel()), choice.ID)
-			if choice.Detail != "" { // the label alone is ambiguous, and not unknown
-				offered.addLabel(labelOf(f.Name, choice.Label), choice.ID)
+			// A label without its parent or its detail is right if only one row has it, and otherwise ambiguous.
+			for _, title := range slices.Compact([]string{choice.FullLabel(), choice.Label, choice.OwnLabel}) {
+				offered.addLabel(labelOf(f.Name, title), choice.ID)
 			}
 		}
 	}
@@ -116,7 +116,7 @@ func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, 
 	err := r.eachPiece(ctx, func(p piece) error {
 		for _, row := range p.rows {
 			for _, f := range references {
-				if title := r.labelIn(row, f); title != "" {
+				for _, title := range r.labelsIn(row, f) {
 					note(row, f.Name, title)
 				}
 			}
@@ -139,13 +139,13 @@ func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, 
 func (r run) readLabels(ctx context.Context, some []csvfile.Row) (targets, error) {
 	var digests []digest
 	for _, f := range r.references() {
-		isWanted := map[string]bool{"": true}
+		titles := map[string]bool{}
 		for _, row := range some {
-			title := r.labelIn(row, f)
-			if isWanted[title] {
-				continue
+			for _, title := range r.labelsIn(row, f) {
+				titles[title] = true
 			}
-			isWanted[title] = true
+		}
+		for title := range titles {
 			stored := labelOf(f.Name, title)
 			if digests = append(digests, stored[:]...); f.RefersToOwnTable {
 				inFile := labelInFile(title)

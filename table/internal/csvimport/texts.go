@@ -126,6 +126,7 @@ var (
 	textRowsHaveIt    = texts.New("{count} rows have it.")
 	textUnknownKey    = texts.New("No stored record that you can choose has this key. If the column has names, give it the head “{label}”.")
 	textSeveral       = texts.New("Several records have this name, so it is not clear which one is meant.")
+	textAddParent     = texts.New("Write it as the form offers it, with the part in parentheses.")
 	textUnknownName   = texts.New("No record that you can choose has this name. Correct it, or add that record first.")
 	textTakenInFile   = texts.New("Line {line} already has this value.")
 	textWithout       = texts.New("The row was imported without this value.")

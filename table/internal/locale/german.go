@@ -31,6 +31,10 @@ var germanOfValues = map[string]string{
 }
 
 var germanOfRows = map[string]string{
+	"Mine": "Meine", "None": "Keine", "Choose an entry.": "Wählen Sie einen Eintrag.",
+
+	"With this, “{field}” would exceed {limit}.": "Damit würde „{field}“ {limit} überschreiten.",
+
 	"Select at least one row.":               "Wählen Sie mindestens eine Zeile aus.",
 	"Select at most 1,000 rows.":             "Wählen Sie höchstens 1.000 Zeilen aus.",
 	"This record was deleted.":               "Dieser Eintrag wurde gelöscht.",

@@ -44,6 +44,7 @@ var germanOfProblems = map[string]string{
 		"Kein gespeicherter Eintrag, den Sie wählen können, hat diesen Schlüssel. Wenn die Spalte Namen enthält, nennen Sie sie „{label}“.",
 	"No record that you can choose has this name. Correct it, or add that record first.": "" +
 		"Kein Eintrag, den Sie wählen können, hat diesen Namen. Korrigieren Sie ihn, oder legen Sie den Eintrag zuerst an.",
+	"Write it as the form offers it, with the part in parentheses.":          "Schreiben Sie ihn so, wie das Formular ihn anbietet, mit dem Teil in Klammern.",
 	"Several records have this name, so it is not clear which one is meant.": "Mehrere Einträge haben diesen Namen, daher ist unklar, welcher gemeint ist.",
 
 	"Enter one of these: {values}.":            "Geben Sie einen dieser Werte ein: {values}.",

@@ -21,20 +21,21 @@ var textNoChoice = texts.New("This no longer exists. Choose another.")
 
 // Source has the rows to which a field can refer.
 type Source struct {
-	Table, Label, Detail, Order string
-	LabelType                   reflect.Type
-	KeyColumn                   string // with Key, of an existing table
-	Key                         statement.KeyType
+	Table, Label, Parent, Detail, Order string
+	LabelType                           reflect.Type
+	KeyColumn                           string // with Key, of an existing table
+	Key                                 statement.KeyType
 
-	InScope    string // the condition for the rows of a scope, whose id is ?, or "" for all rows
-	NeedsScope bool   // the empty id has no choices
-	Locale     *locale.Locale
-	Rules      *visibility.Rules // for the viewer of a Lookup
+	InScope     string // the condition for the rows of a scope, whose id is ?, or "" for all rows
+	ScopeColumn string // that InScope compares, unless that is the application's condition
+	NeedsScope  bool   // the empty id has no choices
+	Locale      *locale.Locale
+	Rules       *visibility.Rules // for the viewer of a Lookup
 }
 
 // sql returns all SQL of a source in which it can name a table.
 func (s *Source) sql() string {
-	return strings.Join([]string{s.Table, s.Label, s.InScope}, " ")
+	return strings.Join([]string{s.Table, s.Label, s.Parent, s.InScope}, " ")
 }
 
 // keyColumn returns the name of the column to which references lead.
@@ -42,18 +43,23 @@ func (s *Source) keyColumn() string {
 	return cmp.Or(s.KeyColumn, "id")
 }
 
-// Lookup is one question of a combobox.
+// Lookup is one question of a combobox, a picker or a filter.
 type Lookup struct {
 	Scope  string            `json:"scope"`
 	Viewer visibility.Viewer `json:"viewer,omitzero"`
-	ID     string            // "" for any row
+	Field  string            `json:",omitzero"` // of a filter
+	IDs    []string          // nil for any row
 	Text   string
 	Limit  int
 }
 
+// lookupOf asks for the row with an id.
+func lookupOf(scope, id string) Lookup { return Lookup{Scope: scope, IDs: []string{id}, Limit: 1} }
+
 // Choice is a row of a Source.
 type Choice struct {
-	ID, Label string
+	ID, Label string // with its parent
+	OwnLabel  string // without
 	Detail    string // is "" unless another choice of the same answer has the label too
 
 	cell string // the label as an export has it
@@ -70,11 +76,14 @@ func (c Choice) FullLabel() string {
 // Offer answers a combobox.
 func (s *Source) Offer(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
 	found, err := s.find(ctx, tx, s.Rules.SightOf(lookup.Viewer), lookup)
-	var choices []views.Choice
+	return offered(found), err
+}
+
+func offered(found []Choice) (choices []views.Choice) {
 	for _, c := range found {
 		choices = append(choices, views.Choice{ID: c.ID, Label: c.FullLabel()})
 	}
-	return choices, err
+	return choices
 }
 
 // Check refuses a field whose id is neither empty nor among the visible choices of a scope.
@@ -82,7 +91,7 @@ func (s *Source) Check(ctx context.Context, tx *sql.Tx, sight *visibility.Sight,
 	if id == "" {
 		return nil
 	}
-	found, err := s.find(ctx, tx, sight, Lookup{Scope: scope, ID: id, Limit: 1})
+	found, err := s.find(ctx, tx, sight, lookupOf(scope, id))
 	if err == nil && len(found) == 0 {
 		return errNoChoice(s.Locale, field)
 	}
@@ -108,8 +117,12 @@ func errNoChoice(l *locale.Locale, field string) error {
 	return actors.RejectField(field, "unknown", l.Say(textNoChoice))
 }
 
-func (s *Source) find(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, lookup Lookup) (found []Choice, err error) {
-	q := s.query(lookup)
+func (s *Source) find(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, lookup Lookup) ([]Choice, error) {
+	return s.findAmong(ctx, tx, sight, s.query(lookup), lookup)
+}
+
+// findAmong is find for a result of query, which can have further conditions.
+func (s *Source) findAmong(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, q statement.Query, lookup Lookup) (found []Choice, err error) {
 	q.Lens = sight
 	switch {
 	case s.NeedsScope && lookup.Scope == "":
@@ -124,11 +137,11 @@ func (s *Source) find(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, 
 	return found, err
 }
 
-// query selects the id, the label and the detail of the rows that a lookup may find.
+// query selects the id, the label, the parent and the detail of the rows that a lookup may find.
 func (s *Source) query(lookup Lookup) statement.Query {
 	q := s.inScope(lookup.Scope)
-	if lookup.ID != "" {
-		q.WhereKey(s.Key, lookup.ID)
+	if lookup.IDs != nil {
+		q.WhereKey(s.Key, lookup.IDs...)
 	} else {
 		q.Where(s.filled() + " IS NOT NULL")
 	}
@@ -143,9 +156,24 @@ func (s *Source) filled() string {
 	return s.Label
 }
 
+func (s *Source) order() string {
+	if s.Parent == "" {
+		return cmp.Or(s.Order, s.filled())
+	}
+	return cmp.Or(s.Order, s.filled()+", "+textOrder(s.Parent))
+}
+
+// labelWithParent returns the SQL for Choice.Label, if the label is a text.
+func (s *Source) labelWithParent() string {
+	if s.Parent == "" {
+		return "(" + s.Label + ")"
+	}
+	return "(" + s.Label + ") || coalesce(' (' || nullif(" + s.Parent + ", '') || ')', '')"
+}
+
 // inScope is query for all rows of a scope.
 func (s *Source) inScope(scope string) statement.Query {
-	order, detail := cmp.Or(s.Order, s.filled()), cmp.Or(s.Detail, "NULL")
+	order := s.order()
 	table := statement.Quote(s.Table)
 	q := statement.Query{Select: "id", From: table, ID: "id", Order: " ORDER BY " + order + ", id"}
 	if s.Key != 0 {
@@ -153,7 +181,7 @@ func (s *Source) inScope(scope string) statement.Query {
 		q.Select, q.Order = "CAST("+q.ID+" AS text)", " ORDER BY "+order+", "+table+"."+q.ID
 		q.Where(q.ID + " IS NOT NULL")
 	}
-	q.Select += ", " + s.Label + ", " + detail
+	q.Select += ", " + s.Label + ", " + cmp.Or(s.Parent, "NULL") + ", " + cmp.Or(s.Detail, "NULL")
 	if s.InScope != "" {
 		q.Where(s.InScope, scope)
 	}
@@ -162,13 +190,21 @@ func (s *Source) inScope(scope string) statement.Query {
 
 // searchStored lets the database search. It asks for exact matches apart, so that many "Black tea" do not hide "Tea".
 func (s *Source) searchStored(ctx context.Context, tx *sql.Tx, q statement.Query, lookup Lookup) ([]Choice, error) {
-	search.Where(&q, lookup.Text, s.Label)
+	searched := []string{s.Label}
+	if s.Parent != "" {
+		searched = append(searched, s.Parent)
+	}
+	search.Where(&q, lookup.Text, searched...)
 	found, err := s.read(ctx, tx, q, lookup.Limit)
 	if err != nil || len(found) <= 1 {
 		return found, err
 	}
 	// Without the CASE, PostgreSQL would simplify the labels of all rows, and not only of those that the search has found.
-	q.Where("CASE WHEN "+q.Condition()+" THEN "+search.SimplifySQL+"("+s.Label+") = ? END", search.Simplify(lookup.Text))
+	labels := search.SimplifySQL + "(" + s.Label + ")"
+	if s.Parent != "" {
+		labels += ", " + search.SimplifySQL + "(" + s.labelWithParent() + ")"
+	}
+	q.Where("CASE WHEN "+q.Condition()+" THEN ? IN ("+labels+") END", search.Simplify(lookup.Text))
 	exact, err := s.read(ctx, tx, q, lookup.Limit)
 	return exactFirst(exact, found, lookup.Limit), err
 }
@@ -202,14 +238,18 @@ func (s *Source) read(ctx context.Context, tx *sql.Tx, q statement.Query, limit 
 
 func (s *Source) scan(result *sql.Rows) (Choice, error) {
 	var key string
-	var detail sql.NullString
+	var parent, detail sql.NullString
 	target := reflect.New(reflect.PointerTo(s.LabelType)) // NULL leaves it nil
-	if err := result.Scan(&key, target.Interface(), &detail); err != nil {
+	if err := result.Scan(&key, target.Interface(), &parent, &detail); err != nil {
 		return Choice{}, err
 	}
 	label := target.Elem().Interface()
 	cell, _ := s.Locale.Cell(label)
-	return Choice{ID: s.Key.IDOf(key), Label: s.Locale.Title(label), Detail: detail.String, cell: cell}, nil
+	c := Choice{ID: s.Key.IDOf(key), OwnLabel: s.Locale.Title(label), Detail: detail.String, cell: cell}
+	if c.Label = c.OwnLabel; parent.String != "" {
+		c.Label = s.Locale.Title(c.OwnLabel + " (" + parent.String + ")")
+	}
+	return c, nil
 }
 
 func exactFirst(exact, found []Choice, limit int) []Choice {

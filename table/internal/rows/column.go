@@ -16,7 +16,7 @@ import (
 )
 
 // fieldtags are the words that table.Def and table.Existing explain.
-var fieldtags = []string{"title", "line", "text", "null", "read", "search", "sort", "export", "key", "once", "default", "utc", "padded", "real"}
+var fieldtags = []string{"title", "line", "text", "null", "read", "search", "sort", "filter", "export", "key", "once", "default", "utc", "padded", "real"}
 
 var columnName = regexp.MustCompile(`^[\pL_][\pL\d_]*$`)
 
@@ -29,6 +29,8 @@ type column struct {
 
 	isExpression, isText bool
 	isManaged            bool // it is the id, or the time of creation
+
+	tags *tagsField // nil unless it has their ids or their labels
 
 	isLoose bool              // it is in an existing table, and may hold a value of another type
 	keyType statement.KeyType // of the id of an existing table, or of the existing table to which the column refers
@@ -128,7 +130,18 @@ func (c column) sql(alias string) string {
 	if c.isExpression {
 		return "(" + c.db + ")"
 	}
+	if c.tags != nil {
+		return c.tags.idsSQL
+	}
 	return alias + "." + statement.Quote(c.db)
+}
+
+// shownSQL is sql for a search and an order.
+func (c column) shownSQL(alias string) string {
+	if c.tags != nil {
+		return c.tags.labelsSQL
+	}
+	return c.sql(alias)
 }
 
 // in returns the column's field in the struct to which row points.
@@ -168,7 +181,7 @@ func scan(result *sql.Rows, columns []column, row any) error {
 			targets[i] = storedfile.Scanner{File: file}
 		} else if c.isLoose {
 			targets[i] = looseField{c, c.in(row)}
-		} else if c.isText {
+		} else if c.isText || c.tags != nil {
 			targets[i] = &texts[i]
 		} else if c.isExpression {
 			optional[i] = reflect.New(reflect.PointerTo(c.field.Type))
@@ -177,7 +190,9 @@ func scan(result *sql.Rows, columns []column, row any) error {
 	}
 	err := result.Scan(targets...)
 	for i, c := range columns {
-		if texts[i].Valid {
+		if texts[i].Valid && c.tags != nil {
+			c.tags.set(c, row, texts[i].String)
+		} else if texts[i].Valid {
 			c.in(row).SetString(c.keyType.IDOf(texts[i].String))
 		} else if optional[i].IsValid() && !optional[i].Elem().IsNil() {
 			c.in(row).Set(optional[i].Elem().Elem())

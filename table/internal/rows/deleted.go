@@ -34,7 +34,7 @@ type keptRow struct {
 	Columns snapshot             `json:"columns"`
 	Title   shown                `json:"title"`
 	Shown   map[string]shown     `json:"shown"`           // the fields by their names in JSON, for the message of a refused restore
-	Lines   map[string][]keptRow `json:"lines,omitempty"` // by their table
+	Lines   map[string][]keptRow `json:"lines,omitempty"` // by their table, also the links to its tags
 
 	Struct  string   `json:"struct,omitempty"`  // tells the Defs of its table apart
 	Deleted int64    `json:"deleted,omitempty"` // Unix nanoseconds; rows are restored in the opposite order
@@ -75,7 +75,7 @@ func (r *Rows) captureAll(ctx context.Context, from *catalog, ids []string) (all
 	return all, nil
 }
 
-// capture returns a stored row with its lines.
+// capture returns a stored row with its lines and its tags.
 func (r *Rows) capture(ctx context.Context, from *catalog, row any, columns snapshot) (kept keptRow, err error) {
 	kept = keptRow{Columns: columns, Title: r.showTitle(row), Shown: map[string]shown{}, Lines: map[string][]keptRow{}}
 	for _, c := range keep(r.recorded(), func(c column) bool { return !c.is("text") }) {
@@ -95,6 +95,15 @@ func (r *Rows) capture(ctx context.Context, from *catalog, row any, columns snap
 				return kept, err
 			}
 			kept.Lines[lines.def.Name] = append(kept.Lines[lines.def.Name], keptLine)
+		}
+	}
+	for _, f := range r.tags {
+		links, err := from.readAll(ctx, f.Name, f.RowColumn, r.idOf(row))
+		if err != nil {
+			return kept, err
+		}
+		for _, link := range links {
+			kept.Lines[f.Name] = append(kept.Lines[f.Name], keptRow{Columns: link})
 		}
 	}
 	return kept, nil

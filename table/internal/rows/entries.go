@@ -18,10 +18,11 @@ type Edit struct {
 	Merge   func() error // changes the row of Apply
 }
 
-// Clean cleans the texts of a new row and of its lines.
+// Clean cleans the texts of a new row and of its lines, and sets its sums.
 func (t *Table) Clean(row any) {
 	clean(row, t.columns)
 	t.cleanLines(t.newRow(), row)
+	t.addUp(row)
 }
 
 // Apply sets and cleans the fields that a user has changed, and validates the row. It accepts a problem that an unchanged column had before.
@@ -35,6 +36,7 @@ func (t *Table) Apply(edit Edit, row any) error {
 	}
 	clean(row, t.changed(stored, row))
 	t.cleanLines(stored, row)
+	t.addUp(row)
 
 	var problems actors.Problems
 	old := problemsOf(stored)
@@ -104,6 +106,8 @@ func clean(row any, columns []column) {
 	for _, c := range columns {
 		if c.is("line") || c.is("text") {
 			c.in(row).SetString(c.cleaned(c.in(row).String()))
+		} else if c.hasTagIDs() {
+			c.tags.setIDs(row, c.tags.idsIn(row))
 		}
 	}
 }

@@ -44,6 +44,9 @@ func shortDigest(content []byte) string {
 
 // comparedCell leaves out what an import would drop from a stored value: untidy spaces, trailing zeros and fractions of a second.
 func (t *Table) comparedCell(c column, row any) string {
+	if c.hasTagIDs() {
+		return strings.Join(c.tags.idsIn(row), betweenTags)
+	}
 	cell, kind := t.locale.Cell(c.in(row).Interface())
 	if kind == locale.Number {
 		whole, fraction, _ := strings.Cut(cell, t.locale.DecimalMark)
@@ -123,7 +126,7 @@ func (im *Importer) storedColumns(ctx context.Context, db statement.Querier) ([]
 // constantDefault matches a default that is a text, a number or a truth value, as either catalog writes it.
 var constantDefault = regexp.MustCompile(`(?i)^(?:'[^'?$]*'|-?\d+(?:\.\d+)?|true|false)(?:::(?:text|character varying|integer|bigint|numeric))?$`)
 
-// versionedColumns returns the SQL of all columns. One after the KnownColumns is NULL while it has its default.
+// versionedColumns returns the SQL of all columns, and of the tags. A column after the KnownColumns is NULL while it has its default.
 func (im *Importer) versionedColumns(ctx context.Context, db statement.Querier) (string, error) {
 	columns, err := im.storedColumns(ctx, db)
 	var selected []string
@@ -133,6 +136,9 @@ func (im *Importer) versionedColumns(ctx context.Context, db statement.Querier) 
 			value = "nullif(" + value + ", " + c.Default + ")"
 		}
 		selected = append(selected, value+" AS "+statement.Quote(c.Name))
+	}
+	for _, f := range im.rows.tags {
+		selected = append(selected, f.idsSQL+" AS "+statement.Quote("tags in "+f.Name))
 	}
 	return strings.Join(selected, ", "), err
 }
@@ -206,14 +212,14 @@ func (im *Importer) DisplayStored(ctx context.Context, tx *sql.Tx, stored Import
 	c, _ := im.rows.column(field)
 	source, id := im.rows.def.References[field], c.in(stored.row).String()
 	switch label := im.rows.labelColumn(c); {
-	case source == nil || id == "":
+	case source == nil || id == "" || c.hasTagIDs():
 		return im.rows.display(c, stored.row), nil
 	case im.hasHiddenLabel(c, stored.row):
 		return im.Locale.Say(textHidden), nil
 	case label.isExpression:
 		return im.Locale.Title(label.in(stored.row).Interface()), nil
 	}
-	found, err := source.find(ctx, tx, im.rows.sight, Lookup{Scope: im.rows.scope, ID: id, Limit: 1})
+	found, err := source.find(ctx, tx, im.rows.sight, lookupOf(im.rows.scope, id))
 	if len(found) == 0 {
 		return im.Locale.Say(textHidden), err
 	}
@@ -223,7 +229,7 @@ func (im *Importer) DisplayStored(ctx context.Context, tx *sql.Tx, stored Import
 // hasHiddenLabel reports whether a stored row has a reference for which its export has an empty cell.
 func (im *Importer) hasHiddenLabel(c column, stored any) bool {
 	label := im.rows.labelColumn(c)
-	return label.isExpression && label.in(stored).IsZero() && !c.in(stored).IsZero()
+	return label.isExpression && c.tags == nil && label.in(stored).IsZero() && !c.in(stored).IsZero()
 }
 
 // Merge returns a stored row with the values that an imported one has in some fields, and those of the fields in which they differ. It
@@ -231,7 +237,11 @@ func (im *Importer) hasHiddenLabel(c column, stored any) bool {
 func (im *Importer) Merge(stored, imported ImportedRow, fields []string) (merged ImportedRow, changed []string) {
 	merged.row = copyOf(stored.row)
 	merged.Problems = slices.DeleteFunc(imported.unreadable(), func(p actors.Problem) bool { return !slices.Contains(fields, p.Field) })
+	imported.row = copyOf(imported.row)
 	for _, c := range im.columnsNamed(fields) {
+		if f := c.tags; f != nil { // the user's export lacks the hidden ones
+			f.setIDs(imported.row, slices.Concat(f.idsIn(imported.row), f.hiddenIn(stored.row)))
+		}
 		switch {
 		case merged.HasProblem(c.name), c.isLeftToDatabase(imported.row), im.hasHiddenLabel(c, stored.row) && c.in(imported.row).IsZero():
 		case im.rows.comparedCell(c, stored.row) == im.rows.comparedCell(c, imported.row):

@@ -97,13 +97,17 @@ func (im *Importer) labelsOf(columns []column) []string {
 	return labels
 }
 
-// Decode cleans, decodes and validates entries, as the form that adds a row does. The entry of a reference is an id.
+// Decode cleans, decodes and validates entries, as the form that adds a row does. The entry of a reference is an id, and tags have one for each.
 func (im *Importer) Decode(entries url.Values) (ImportedRow, error) {
 	cleaned := url.Values{}
 	for _, c := range im.rows.columns {
 		switch text := entries.Get(c.name); {
 		case !entries.Has(c.name):
 		case text == "" && locale.KindOf(c.valueType()) == locale.YesNo: // a form sends nothing for an empty checkbox
+		case c.hasTagIDs():
+			if ids := slices.Compact(slices.Sorted(slices.Values(entries[c.name]))); text != "" {
+				cleaned[c.name] = ids
+			}
 		case c.is("utc"):
 			cleaned.Set(c.name, timeInUTC(text))
 		default:
@@ -132,7 +136,8 @@ func timeInUTC(text string) string {
 
 // IsReference reports whether a field is among the References of the Def.
 func (im *Importer) IsReference(field string) bool {
-	return im.rows.def.References[field] != nil
+	_, isTags := im.rows.def.Tags[field]
+	return im.rows.def.References[field] != nil && !isTags
 }
 
 // Choices returns the visible rows to which a reference can lead: all of them, or the one with an id.
@@ -140,5 +145,9 @@ func (im *Importer) Choices(ctx context.Context, tx *sql.Tx, field, id string) (
 	if im.rows.fault != nil {
 		return nil, im.rows.fault
 	}
-	return im.rows.def.References[field].find(ctx, tx, im.rows.sight, Lookup{Scope: im.rows.scope, ID: id, Limit: math.MaxInt32})
+	lookup := Lookup{Scope: im.rows.scope, Limit: math.MaxInt32}
+	if id != "" {
+		lookup = lookupOf(im.rows.scope, id)
+	}
+	return im.rows.def.References[field].find(ctx, tx, im.rows.sight, lookup)
 }

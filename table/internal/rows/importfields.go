@@ -22,6 +22,7 @@ type ImportField struct {
 
 	IsExported, IsRequired        bool
 	IsReference, RefersToOwnTable bool
+	IsTags, HasParent             bool // of a reference: its cell is a list, and its labels have a Source.Parent
 	HasKeys                       bool // see WithKeys
 	ReadsPoint                    bool // a point begins its decimals in each language
 	IsFloat                       bool // it holds no exact digits
@@ -48,8 +49,12 @@ func (im *Importer) Fields() []ImportField {
 		f, shown := ImportField{Name: c.name, Column: c.db, Values: im.rows.def.Enums[c.name], keyType: c.keyType}, c
 		if source := im.rows.def.References[c.name]; source != nil {
 			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.rows.def.Name, im.rows.labelColumn(c)
+			f.IsTags, f.HasParent = c.hasTagIDs(), source.Parent != ""
 		}
 		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.labelOf(shown), shown.valueType(), shown.is("export"), im.titlePart(c)
+		if f.IsTags {
+			f.shown, f.Column, f.keyType = reflect.TypeFor[string](), c.name, c.tags.source.Key
+		}
 		f.EnglishLabel, f.ReadsPoint = im.rows.englishLabelOf(shown), c.field.Tag.Get("number") == "point"
 		f.Kind, f.IsFloat = locale.KindOf(f.shown), reflect.Zero(f.shown).CanFloat()
 		if f.Kind == locale.Date {

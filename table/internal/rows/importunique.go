@@ -66,7 +66,8 @@ func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, isPo
 	for _, index := range indexes {
 		var positions []int
 		for i, row := range rows {
-			if !slices.ContainsFunc(index.columns, row.lacksValue) {
+			mayBeNull := func(c column) bool { return im.IsReference(c.name) && c.argument(row.row) == "" } // see emptyReference
+			if !slices.ContainsFunc(index.columns, row.lacksValue) && !slices.ContainsFunc(index.columns, mayBeNull) {
 				positions = append(positions, i)
 			}
 		}
@@ -159,7 +160,7 @@ func parseImportIndex(name, definition string) importIndex {
 
 // withColumns adds the columns that an index names, and reports whether a row has the values of all of them. The field is that of the last part.
 func (im *Importer) withColumns(index importIndex, stored []storedColumn) (importIndex, bool) {
-	written := keep(im.rows.written, func(c column) bool { return !c.isFile() && c.field.Tag.Get("form") != "server" })
+	written := keep(im.rows.written, func(c column) bool { return !c.isFile() && !c.hasTagIDs() && c.field.Tag.Get("form") != "server" })
 	for _, token := range indexTokens.FindAllString(index.condition+" "+strings.Join(index.parts, " "), -1) {
 		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`[]")) }
 		if !slices.ContainsFunc(stored, func(c storedColumn) bool { return isNamed(c.Name) }) || isNamed(im.rows.scopeColumn) {

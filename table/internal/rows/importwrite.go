@@ -55,19 +55,18 @@ func (im *Importer) InsertAll(ctx context.Context, tx *sql.Tx, isPostgres bool, 
 // checkAllReferences is checkReferences with one statement for each column. It adds the references that it has found to a set.
 func (r *Rows) checkAllReferences(ctx context.Context, tx *sql.Tx, rows []ImportedRow, checked map[reference]bool) error {
 	for _, c := range r.written {
-		source := r.def.References[c.name]
-		if source == nil {
+		if r.def.References[c.name] == nil {
 			continue
 		}
 		var ids []string
 		for _, row := range rows {
-			if to := (reference{source, c.in(row.row).String()}); !checked[to] {
-				if checked[to] = true; to.id != "" {
-					ids = append(ids, to.id)
-				}
+			if c.hasTagIDs() {
+				ids = append(ids, c.tags.idsIn(row.row)...)
+			} else {
+				ids = append(ids, c.in(row.row).String())
 			}
 		}
-		if err := source.checkAll(ctx, tx, r.sight, r.scope, c.name, ids); err != nil {
+		if err := r.checkUnchecked(ctx, tx, c, ids, checked); err != nil {
 			return err
 		}
 	}
@@ -113,7 +112,19 @@ func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, isPostgres bool, 
 	}
 	start := "INSERT INTO " + statement.Quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES "
 	slog.DebugContext(ctx, "write rows", "sql", start+"...")
-	return ids, statement.WriteLists(ctx, tx, isPostgres, start, "", values)
+	if err := statement.WriteLists(ctx, tx, isPostgres, start, "", values); err != nil {
+		return nil, err
+	}
+	for _, f := range r.tags {
+		var links [][]any
+		for i, imported := range rows {
+			links = append(links, r.linksTo(f, ids[i], f.idsIn(imported.row))...)
+		}
+		if err := r.insertLinks(ctx, tx, f, links); err != nil {
+			return nil, err
+		}
+	}
+	return ids, nil
 }
 
 // Update gives the stored row with an id the values of some fields, if it still has a version. It reports a refusal as Insert does. It

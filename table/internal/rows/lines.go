@@ -114,6 +114,9 @@ func (r *Rows) checkLineReferences(ctx context.Context, tx *sql.Tx, stored, row 
 // lacks.
 func (r *Rows) saveLines(ctx context.Context, tx *sql.Tx, id string, stored, row any) error {
 	for _, field := range r.changedLines(stored, row) {
+		if err := r.checkSums(row); err != nil {
+			return err
+		}
 		lines, removed := r.ofLines(field), field.table.byID(field.in(stored))
 		for id := range lines.byID(field.in(row)) {
 			delete(removed, id)

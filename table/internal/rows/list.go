@@ -19,6 +19,7 @@ const (
 	maxSearch   = 100 // characters
 	rowsPerPage = 25
 	maxPage     = 10_000_000
+	maxFrom     = 2000 // bytes
 
 	// countedPages is where the count stops, from the current page on. Each change of a table reads each open list again, so a read must
 	// not visit all rows.
@@ -27,14 +28,33 @@ const (
 	searchedPages = 4
 )
 
+// FromParameter is that of State.From.
+const FromParameter = "from"
+
 // State is what the addresses of all lists have.
 type State struct {
 	Search, Sort string
 	Page         int
+	Filters, Me  string
+	From         string
+}
+
+// URL returns the address of the list at a path.
+func (s State) URL(path string) string {
+	query, _ := url.ParseQuery(s.Filters) // leaves out a malformed parameter
+	for name, value := range map[string]string{"q": s.Search, "sort": s.Sort, FromParameter: s.From} {
+		if value != "" {
+			query.Set(name, value)
+		}
+	}
+	if s.Page > 1 {
+		query.Set("page", strconv.Itoa(s.Page))
+	}
+	return strings.TrimSuffix(path+"?"+query.Encode(), "?")
 }
 
 // StateOf reads the query of an address. What it does not understand gets its default.
-func (t *Table) StateOf(address *url.URL) State {
+func (t *Table) StateOf(ctx context.Context, address *url.URL) State {
 	query := address.Query()
 	text := []rune(strings.TrimSpace(strings.ReplaceAll(query.Get("q"), "\x00", "")))
 	page, _ := strconv.Atoi(query.Get("page"))
@@ -42,16 +62,24 @@ func (t *Table) StateOf(address *url.URL) State {
 	if sort := query.Get("sort"); t.sorts[strings.TrimPrefix(sort, "-")] != "" {
 		state.Sort = sort
 	}
+	if from := query.Get(FromParameter); len(from) <= maxFrom && statement.IsStorable(from) {
+		state.From = from
+	}
+	var needsUser bool
+	if state.Filters, needsUser = t.filtersIn(query); needsUser {
+		state.Me = t.def.Users.Of(ctx)
+	}
 	return state
 }
 
-// List is Select with the search and the order of a list.
-func (r *Rows) List(text, sort string) *Query {
+// List is Select with the search, the filters and the order of a list.
+func (r *Rows) List(state State) *Query {
 	q := r.Select()
-	q.sql.Order = r.orderBy(sort)
-	if searched := r.columnsWith("search"); len(searched) > 0 && !search.IsEmpty(text) {
+	q.sql.Order = r.orderBy(state.Sort)
+	r.addFilters(&q.sql, state)
+	if searched := r.columnsWith("search"); len(searched) > 0 && !search.IsEmpty(state.Search) {
 		q.isSearch = true
-		q.sql.WhereAny(func(either *statement.Query) { r.addSearch(either, text, searched) })
+		q.sql.WhereAny(func(either *statement.Query) { r.addSearch(either, state.Search, searched) })
 	}
 	return q
 }
@@ -61,7 +89,7 @@ func (r *Rows) List(text, sort string) *Query {
 func (t *Table) addSearch(either *statement.Query, text string, searched []column) {
 	var readable []string
 	for _, c := range searched {
-		cell := c.sql(t.def.Alias)
+		cell := c.shownSQL(t.def.Alias)
 		if stored := t.locale.Stored(text, c.valueType()); stored != "" {
 			// SQLite writes the float 12 as 12.0, and a time has more parts than the search.
 			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", cell), stored, stored+".0", stored+"%:%")

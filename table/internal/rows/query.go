@@ -87,7 +87,9 @@ func (q *Query) WriteCSV(ctx context.Context, db statement.Querier, w io.Writer)
 			return err
 		}
 		for i, c := range exported {
-			values[i] = c.in(row).Interface()
+			if values[i] = c.in(row).Interface(); c.tags != nil {
+				values[i] = t.display(c, row)
+			}
 		}
 		buffer = t.dialect.AppendRow(buffer[:0], values...)
 		_, err := w.Write(buffer)

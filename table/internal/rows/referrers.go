@@ -3,6 +3,7 @@ package rows
 import (
 	"context"
 	"database/sql"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -116,7 +117,7 @@ func (r *Rows) checkUnusedAmong(ctx context.Context, tx *sql.Tx, q statement.Que
 }
 
 func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) ([]referrer, error) {
-	// A restore brings back the lines, and nothing else that a cascade has deleted or changed.
+	// A restore brings back the lines and the tags, and nothing else that a cascade has deleted or changed.
 	return r.readReferrers(ctx, tx, r.keeps || r.isExisting() && !r.def.Existing.AllowsCascade)
 }
 
@@ -125,7 +126,8 @@ func (r *Rows) readReferrers(ctx context.Context, tx *sql.Tx, withCascades bool)
 	if err != nil {
 		return nil, err
 	}
-	return ReadAll[referrer](ctx, tx, read, r.def.Name, r.def.Alias, withCascades)
+	all, err := ReadAll[referrer](ctx, tx, read, r.def.Name, r.def.Alias, withCascades)
+	return slices.DeleteFunc(all, func(by referrer) bool { return r.tagsIn(by.Table) != nil }), err // the links to its tags are a part of a row
 }
 
 // usedBy keeps the rows of a query to which a row refers that is not deleted with them.

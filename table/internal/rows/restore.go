@@ -173,17 +173,22 @@ func (p pendingRow) insert(ctx context.Context, to *catalog, part pendingRow) er
 			}
 		}
 	}
-	return p.insertUnknownLines(ctx, to, part)
+	return p.insertOtherLines(ctx, to, part)
 }
 
-// insertUnknownLines stores the lines that the Def lacks, as in the previous build during a deploy. It skips those whose table is gone.
-func (p pendingRow) insertUnknownLines(ctx context.Context, to *catalog, part pendingRow) error {
+// insertOtherLines stores the links to tags, and the lines that the Def lacks, as in the previous build during a deploy. It skips those
+// whose tag or table is gone.
+func (p pendingRow) insertOtherLines(ctx context.Context, to *catalog, part pendingRow) error {
 	for _, table := range slices.Sorted(maps.Keys(part.Lines)) {
 		if slices.ContainsFunc(part.rows.lines, func(field linesField) bool { return field.table.def.Name == table }) {
 			continue
 		}
 		l, err := to.layoutOf(ctx, table)
-		for _, line := range part.Lines[table] {
+		lines := part.Lines[table]
+		if f := part.rows.tagsIn(table); f != nil && err == nil {
+			lines, err = f.withoutDeletedTags(ctx, to.tx, lines)
+		}
+		for _, line := range lines {
 			if err == nil && len(l.columns) > 0 {
 				err = to.insert(ctx, table, line.Columns)
 			}

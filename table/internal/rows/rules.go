@@ -52,14 +52,14 @@ func (t *Table) checkAccess() error {
 		}
 	}
 	for _, name := range a.Follows {
-		if t.def.References[name] == nil {
+		if _, isTags := t.def.Tags[name]; isTags || t.def.References[name] == nil {
 			return fmt.Errorf("the Def Follows %q, which is not among its References", name)
 		}
 	}
 	return nil
 }
 
-// addRule tells the other tables of the scope who sees these rows. Lines follow their parent.
+// addRule tells the other tables of the scope who sees these rows. Lines and the links to tags follow their row.
 func (t *Table) addRule() error {
 	a := t.def.Access
 	if a.Rules == nil {
@@ -72,10 +72,15 @@ func (t *Table) addRule() error {
 		rule.Follows = append(rule.Follows, visibility.Parent{Column: c.db, Table: source.Table, Key: source.keyColumn()})
 	}
 	problems := []error{a.Rules.Add(rule)}
+	follow := func(table, alias, column string) {
+		parent := visibility.Parent{Column: column, Table: t.def.Name, Key: "id"}
+		problems = append(problems, a.Rules.Add(visibility.Rule{Table: table, Alias: alias, ScopeColumn: t.scopeColumn, Follows: []visibility.Parent{parent}}))
+	}
 	for _, field := range t.lines {
-		line := field.table.def
-		parent := visibility.Parent{Column: line.ParentColumn, Table: t.def.Name, Key: "id"}
-		problems = append(problems, a.Rules.Add(visibility.Rule{Table: line.Name, Alias: line.Alias, ScopeColumn: t.scopeColumn, Follows: []visibility.Parent{parent}}))
+		follow(field.table.def.Name, field.table.def.Alias, field.table.def.ParentColumn)
+	}
+	for _, f := range t.tags {
+		follow(f.Name, "link", f.RowColumn)
 	}
 	return errors.Join(problems...)
 }

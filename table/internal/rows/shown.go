@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -23,6 +24,8 @@ var (
 type shown struct {
 	Text string `json:"text"`
 	ID   string `json:"id,omitempty"` // of the row whose label the text is
+
+	Tags []shown `json:"tags,omitempty"` // in place of both
 }
 
 // show returns the value of a column in a row that was read with all its labels.
@@ -31,21 +34,33 @@ func (r *Rows) show(ctx context.Context, tx *sql.Tx, c column, row any) (shown, 
 	switch label := r.labelColumn(c); {
 	case c.isFile():
 		return shown{Text: c.file(row).Name}, nil
+	case c.tags != nil:
+		var value shown
+		for _, tag := range c.tags.labelsIn(row) {
+			value.Tags = append(value.Tags, shown{Text: tag.Label, ID: tag.ID})
+		}
+		return value, nil
 	case source == nil || field.IsZero():
 		return shown{Text: r.display(c, row)}, nil
 	case label.isExpression: // it also has the label of a row that is no longer among the choices
-		return shown{r.locale.Title(label.in(row).Interface()), field.String()}, nil
+		return shown{Text: r.locale.Title(label.in(row).Interface()), ID: field.String()}, nil
 	}
-	found, err := source.find(ctx, tx, nil, Lookup{Scope: r.scope, ID: field.String(), Limit: 1})
+	found, err := source.find(ctx, tx, nil, lookupOf(r.scope, field.String()))
 	if len(found) == 0 {
-		return shown{r.locale.Title(""), field.String()}, err
+		return shown{Text: r.locale.Title(""), ID: field.String()}, err
 	}
-	return shown{found[0].Label, field.String()}, err
+	return shown{Text: found[0].Label, ID: field.String()}, err
 }
 
-// display is show for a column that is neither a file nor a reference.
+// display is show for a column that is neither a file nor a single reference.
 func (t *Table) display(c column, row any) string {
 	switch field := c.in(row); {
+	case c.tags != nil:
+		var labels []string
+		for _, tag := range c.tags.labelsIn(row) {
+			labels = append(labels, tag.Label)
+		}
+		return csvfile.JoinList(labels)
 	case c.isText && field.IsZero():
 		return ""
 	case t.def.Enums[c.name] != nil:
@@ -74,8 +89,11 @@ func (t *Table) titleReference() (column, bool) {
 
 // labelColumn returns the column that shows a reference, such as category for category_id. Without one, it returns the column itself.
 func (t *Table) labelColumn(reference column) column {
+	if reference.tags != nil {
+		return reference.tags.labels
+	}
 	i := slices.IndexFunc(t.columns, func(c column) bool {
-		return c.isExpression && (c.name+"_id" == reference.name || t.englishLabelOf(c) == t.englishLabelOf(reference))
+		return c.isExpression && c.tags == nil && (c.name+"_id" == reference.name || t.englishLabelOf(c) == t.englishLabelOf(reference))
 	})
 	if i < 0 || t.def.References[reference.name] == nil {
 		return reference
@@ -99,6 +117,12 @@ func newReader(tx *sql.Tx) *reader {
 func (rd *reader) text(ctx context.Context, r *Rows, c column, value shown) string {
 	source := r.def.References[c.name]
 	switch {
+	case value.Tags != nil:
+		var labels []string
+		for _, tag := range value.Tags {
+			labels = append(labels, rd.text(ctx, r, c, tag))
+		}
+		return csvfile.JoinList(labels)
 	case value.ID == "" || r.sight == nil || source != nil && !r.sight.Affects(source.sql()+" "+r.sqlBehind(r.labelColumn(c))):
 		return value.Text
 	case source == nil: // the field is no longer a reference
@@ -107,7 +131,7 @@ func (rd *reader) text(ctx context.Context, r *Rows, c column, value shown) stri
 	key := reference{source, value.ID}
 	if rd.labels[key] == "" && rd.err == nil {
 		var found []Choice
-		found, rd.err = source.find(ctx, rd.tx, r.sight, Lookup{Scope: r.scope, ID: value.ID, Limit: 1})
+		found, rd.err = source.find(ctx, rd.tx, r.sight, lookupOf(r.scope, value.ID))
 		if rd.labels[key] = r.locale.Say(textHidden); len(found) > 0 {
 			rd.labels[key] = found[0].Label
 		}
@@ -128,7 +152,7 @@ func (rd *reader) title(ctx context.Context, r *Rows, title shown) string {
 
 // sqlBehind returns the expression of a column with the joins that it uses, also through other joins. If it errs, it returns more joins.
 func (t *Table) sqlBehind(c column) string {
-	if !c.isExpression {
+	if !c.isExpression || c.tags != nil { // their Source has all that tags read
 		return ""
 	}
 	if !qualifier.MatchString(c.db) {

@@ -129,6 +129,16 @@ func (c *catalog) fileColumnsByTable(ctx context.Context) (_ map[string][]string
 
 // read returns the rows of a table in which a column has an id, by their own ids.
 func (c *catalog) read(ctx context.Context, table, column, id string) (map[string]snapshot, error) {
+	all, err := c.readAll(ctx, table, column, id)
+	found := map[string]snapshot{}
+	for _, row := range all {
+		found[row.text("id")] = row
+	}
+	return found, err
+}
+
+// readAll is read for a table whose rows need no ids.
+func (c *catalog) readAll(ctx context.Context, table, column, id string) (found []snapshot, _ error) {
 	l, err := c.layoutOf(ctx, table)
 	if err != nil {
 		return nil, err
@@ -145,13 +155,12 @@ func (c *catalog) read(ctx context.Context, table, column, id string) (map[strin
 	}
 	q := statement.Query{Select: strings.Join(selected, ", "), From: statement.Quote(l.table)}
 	q.Where(statement.Quote(column)+" = ?", id)
-	found := map[string]snapshot{}
 	err = q.Each(ctx, c.tx, "", func(result *sql.Rows) error {
 		err, row := result.Scan(targets...), snapshot{}
 		for i, stored := range l.columns {
 			row[stored.Name] = rawValueOf(values[i])
 		}
-		found[row.text("id")] = row
+		found = append(found, row)
 		return err
 	})
 	return found, err

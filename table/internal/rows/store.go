@@ -5,6 +5,7 @@ package rows
 import (
 	"context"
 	"database/sql"
+	"slices"
 	"strings"
 	"time"
 
@@ -44,7 +45,7 @@ func (r *Rows) insert(ctx context.Context, tx *sql.Tx, id string, row any, more 
 
 // update stores the columns in which a row differs from the stored one, and more cells.
 func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...cell) error {
-	ids, changed := []string{r.idOf(stored)}, r.changed(stored, row)
+	ids, changed := []string{r.idOf(stored)}, slices.DeleteFunc(r.changed(stored, row), column.hasTagIDs)
 	if len(changed)+len(more) == 0 {
 		return nil
 	}
@@ -64,7 +65,7 @@ func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...
 	return err
 }
 
-// cellsOf cleans some columns of a row, checks their references, keeps their files, and returns their values.
+// cellsOf cleans some columns of a row, checks their references, keeps their files, and returns their values. Tags have none.
 func (r *Rows) cellsOf(ctx context.Context, tx *sql.Tx, row any, columns []column) ([]cell, error) {
 	clean(row, columns)
 	if err := r.checkReferences(ctx, tx, row, columns); err != nil {
@@ -72,15 +73,21 @@ func (r *Rows) cellsOf(ctx context.Context, tx *sql.Tx, row any, columns []colum
 	}
 	var cells []cell
 	for _, c := range columns {
+		if c.hasTagIDs() {
+			continue
+		}
 		value := c.argument(row)
 		if err := r.checkStaysText(ctx, tx, c, value); err != nil {
 			return nil, err
 		}
+		var err error
 		if c.isFile() {
-			var err error
-			if value, err = storedfile.Keep(ctx, tx, r.def.Name, c.db, c.file(row)); err != nil {
-				return nil, err
-			}
+			value, err = storedfile.Keep(ctx, tx, r.def.Name, c.db, c.file(row))
+		} else if r.def.References[c.name] != nil && value == "" && c.keyType == 0 {
+			value, err = r.emptyReference(ctx, tx, c)
+		}
+		if err != nil {
+			return nil, err
 		}
 		cells = append(cells, cell{c.db, value})
 	}
@@ -96,13 +103,28 @@ type reference struct {
 func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns []column) error {
 	for _, c := range columns {
 		to := reference{r.def.References[c.name], c.in(row).String()}
-		if to.source == nil || r.checked[to] {
+		if to.source == nil || c.hasTagIDs() || r.checked[to] {
 			continue
 		}
 		if err := to.source.Check(ctx, tx, r.sight, r.scope, c.name, to.id); err != nil {
 			return err
 		}
 		r.checked[to] = true
+	}
+	return nil
+}
+
+// checkUnchecked checks those of some ids for a column that a set lacks, with one statement, and adds them to it.
+func (r *Rows) checkUnchecked(ctx context.Context, tx *sql.Tx, c column, ids []string, checked map[reference]bool) error {
+	source := r.def.References[c.name]
+	unchecked := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id string) bool {
+		return id == "" || checked[reference{source, id}]
+	})
+	if err := source.checkAll(ctx, tx, r.sight, r.scope, c.name, unchecked); err != nil {
+		return err
+	}
+	for _, id := range ids {
+		checked[reference{source, id}] = true
 	}
 	return nil
 }

@@ -16,6 +16,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
@@ -32,6 +33,7 @@ type Def struct {
 	Enums              map[string][]string
 	References         map[string]*Source
 	Lines              map[string]Def
+	Tags               map[string]TagTable
 	Parent             string
 	Existing           *Existing
 	Access
@@ -50,10 +52,14 @@ type Table struct {
 	written   []column // those of the columns that Insert and Update take from a row
 	id, title column
 	lines     []linesField
+	tags      []*tagsField
+	sums      []sumField
+	filters   []filter
 	parent    *Table            // of a table of lines
 	selected  string            // the SQL of all columns, in their order
 	sorts     map[string]string // SQL, by the name in JSON
 
+	referenceColumns sync.Map // see emptyReference
 	hook             atomic.Pointer[Hook]
 	history, deleted *Table // are nil without Users
 }
@@ -61,7 +67,10 @@ type Table struct {
 // New returns an error that names the fix for a mistake in the Def or in a tag.
 func New(def Def, scopeColumn string, l *locale.Locale) (*Table, error) {
 	t := &Table{def: def, scopeColumn: scopeColumn, locale: l, dialect: csvfile.DialectOf(l), sorts: map[string]string{}}
-	steps := []func() error{t.readColumns, t.findIDAndTitle, t.findLines, t.checkFileEdits, t.checkInputs, t.checkDef, t.checkAccess, t.defineLogs, t.addRule}
+	steps := []func() error{
+		t.readColumns, t.findIDAndTitle, t.findLines, t.findTags, t.findSums, t.findFilters,
+		t.checkFileEdits, t.checkInputs, t.checkDef, t.checkAccess, t.defineLogs, t.addRule,
+	}
 	for _, step := range steps {
 		if err := step(); err != nil {
 			return nil, err
@@ -102,6 +111,27 @@ func (t *Table) readColumns() (err error) {
 	return nil
 }
 
+// unstoredField finds a field with the tag db:"-" by its name in JSON and its type, and reports whether there is one.
+func (t *Table) unstoredField(name string, typ reflect.Type) (column, bool) {
+	for _, field := range reflect.VisibleFields(t.def.Row) {
+		if c := newColumn(field); c.name == name && c.db == "-" && field.Type == typ {
+			return c, true
+		}
+	}
+	return column{}, false
+}
+
+// addColumn adds a field for which this package has written the SQL. The columns keep the order of the struct.
+func (t *Table) addColumn(c column) error {
+	if err := c.checkTags(nil); err != nil {
+		return fmt.Errorf("the field %s %w", c.field.Name, err)
+	}
+	t.columns = append(t.columns, c)
+	slices.SortFunc(t.columns, func(a, b column) int { return slices.Compare(a.field.Index, b.field.Index) })
+	t.written = keep(t.columns, column.isWritten)
+	return nil
+}
+
 func (t *Table) findIDAndTitle() error {
 	titles := t.columnsWith("title")
 	if len(titles) != 1 {
@@ -118,7 +148,7 @@ func (t *Table) findIDAndTitle() error {
 func (t *Table) checkInputs() error {
 	lookups := []string{t.def.Joins}
 	for _, c := range t.columns {
-		if c.isExpression {
+		if c.isExpression && c.field.Tag.Get("db") != "-" {
 			lookups = append(lookups, c.db)
 		}
 	}
@@ -141,6 +171,8 @@ func (t *Table) checkInput(c column, lookups string) error {
 		return fmt.Errorf("needs the fieldtag read, because only the parent of a line sets %s", c.db)
 	case c.name == "-" || c.field.Tag.Get("form") == "server" || t.def.ParentColumn != "" && c.db == "id":
 		return nil
+	case !c.isWritten() && c.field.Tag.Get("db") == "-":
+		return errors.New(`is computed, so it needs form:"server"`)
 	case !c.isWritten():
 		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
 	case !hasChoices && c.isText && (!c.isLoose || t.scopeColumn != "") && c.isComparedWithID(lookups):
@@ -169,7 +201,7 @@ func (t *Table) checkDef() error {
 		return fmt.Errorf("the Def has the Parent %q, which is not among its References", parent)
 	}
 	for _, name := range slices.Concat(slices.Sorted(maps.Keys(t.def.Enums)), slices.Sorted(maps.Keys(t.def.References))) {
-		if c, ok := t.column(name); !ok || !c.isText {
+		if c, ok := t.column(name); !ok || !c.isText && !c.hasTagIDs() {
 			return fmt.Errorf("the Def has %q, but no string field has that name in JSON", name)
 		}
 	}

@@ -94,6 +94,7 @@ func (r *Rows) Update(ctx context.Context, tx *sql.Tx, id string, row any, chang
 			return err
 		}
 		r.copyExpressions(w.before, row) // the viewer's labels may be blank
+		r.addUp(row)
 	}
 	return w.finish(ctx, tx)
 }
@@ -151,6 +152,9 @@ func (w *write) checkEntered(ctx context.Context, tx *sql.Tx, viewer *Rows, stor
 	if err := r.checkReferences(ctx, tx, w.row, entered); err != nil {
 		return err
 	}
+	if err := r.checkTags(ctx, tx, stored, w.row); err != nil {
+		return err
+	}
 	return r.checkLineReferences(ctx, tx, stored, w.row)
 }
 
@@ -184,18 +188,20 @@ func (w *write) finishStored(ctx context.Context, tx *sql.Tx) error {
 
 // store makes the database's row equal to the write's.
 func (w *write) store(ctx context.Context, tx *sql.Tx) error {
-	if w.stored != nil {
-		if err := w.all.update(ctx, tx, w.stored, w.row); err != nil {
+	stored := w.stored
+	if stored == nil {
+		id, err := w.all.insert(ctx, tx, w.id, w.row)
+		if err != nil {
 			return err
 		}
-		return w.all.saveLines(ctx, tx, w.id, w.stored, w.row)
-	}
-	id, err := w.all.insert(ctx, tx, w.id, w.row)
-	if err != nil {
+		w.id, stored = id, w.all.newRow()
+	} else if err := w.all.update(ctx, tx, stored, w.row); err != nil {
 		return err
 	}
-	w.id = id
-	return w.all.saveLines(ctx, tx, id, w.all.newRow(), w.row)
+	if err := w.all.saveTags(ctx, tx, w.id, stored, w.row); err != nil {
+		return err
+	}
+	return w.all.saveLines(ctx, tx, w.id, stored, w.row)
 }
 
 // reload reads the stored row into the write's row, whose other fields stay.
@@ -231,11 +237,13 @@ func copyColumns(from, to any, columns []column) {
 	}
 }
 
-// detach gives a row copies of its lines and of the values of its pointers, so that cleaning and the hook do not change those of the caller.
+// detach gives a row copies of its lines, its tags and the values of its pointers, so that cleaning and the hook do not change those of the caller.
 func (t *Table) detach(row any) {
 	for _, c := range t.columns {
 		if field := c.in(row); field.Kind() == reflect.Pointer && !field.IsNil() {
 			field.Set(reflect.ValueOf(copyOf(field.Interface())))
+		} else if c.tags != nil {
+			field.Set(reflect.AppendSlice(reflect.Zero(field.Type()), field))
 		}
 	}
 	for _, field := range t.lines {

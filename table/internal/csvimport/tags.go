@@ -1,0 +1,45 @@
+package csvimport
+
+import (
+	"slices"
+
+	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+)
+
+// labelsIn returns all that may be looked up for a field's cell. That of tags is one label as a whole, or else a list of them.
+func (r reader) labelsIn(row csvfile.Row, f rows.ImportField) []string {
+	whole := r.labelIn(row, f)
+	if whole == "" {
+		return nil
+	}
+	if !f.IsTags {
+		return []string{whole}
+	}
+	return append([]string{whole}, slices.DeleteFunc(r.tagsIn(row, f), func(title string) bool { return title == whole })...)
+}
+
+// tagsIn returns the items of a cell as a picker would show them.
+func (r reader) tagsIn(row csvfile.Row, f rows.ImportField) (titles []string) {
+	for _, item := range csvfile.SplitList(r.textOf(row, f)) {
+		titles = append(titles, r.into.Title(f, item))
+	}
+	return titles
+}
+
+// resolveTags returns the ids for a cell of tags, or else a refusal that names the first wrong one.
+func (r reader) resolveTags(e *entry, f rows.ImportField, labels targets) (ids []string, refusal string) {
+	titles := r.tagsIn(e.Row, f)
+	isUnknown := func(title string) bool { return labels.find(labelOf(f.Name, title)) == nil }
+	if whole := r.labelIn(e.Row, f); slices.ContainsFunc(titles, isUnknown) && !isUnknown(whole) {
+		titles = []string{whole}
+	}
+	for _, title := range titles {
+		id, refusal := e.resolve(r.into.Locale, f, title, "", labels)
+		if refusal != "" {
+			return nil, r.into.Locale.QuoteAll([]string{title}) + ": " + refusal
+		}
+		ids = append(ids, id)
+	}
+	return ids, ""
+}

@@ -1,0 +1,210 @@
+package rows
+
+// Each field with the fieldtag filter has one or two parameters in the address of its list.
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"net/url"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// The filter of a reference has an id, or one of these.
+const (
+	filterMine = "me"
+	filterNone = "none"
+)
+
+const (
+	maxFilterID = 200 // bytes
+	lastYear    = 9999
+)
+
+var (
+	textMine = texts.New("Mine")
+	textNone = texts.New("None")
+)
+
+// stateParameters are those that the address of each list has.
+var stateParameters = []string{"q", "sort", "page", FromParameter}
+
+// filter is one parameter of an address.
+type filter struct {
+	parameter string
+	accepts   func(value string) bool
+	// narrow adds the condition for an accepted value. user is the id for filterMine.
+	narrow func(q *statement.Query, value, user string)
+}
+
+// findFilters must follow the steps that add columns.
+func (t *Table) findFilters() error {
+	for _, c := range t.columnsWith("filter") {
+		filters := t.filtersOf(c)
+		if filters == nil {
+			return fmt.Errorf("the field %s has the fieldtag filter, which is for an enum, a bool, a date, or the ids of a reference or of tags", c.field.Name)
+		}
+		if slices.Contains(stateParameters, filters[0].parameter) {
+			return fmt.Errorf("the field %s has the fieldtag filter, and the address of each list has the parameter %q already", c.field.Name, c.name)
+		}
+		t.filters = append(t.filters, filters...)
+	}
+	return nil
+}
+
+func (t *Table) filtersOf(c column) []filter {
+	cell := c.sql(t.def.Alias)
+	switch {
+	case t.def.References[c.name] != nil:
+		return []filter{t.referenceFilter(c)}
+	case t.def.Enums[c.name] != nil:
+		return []filter{{c.name, func(value string) bool { return slices.Contains(t.def.Enums[c.name], value) },
+			func(q *statement.Query, value, _ string) { q.Where(cell+" = ?", value) }}}
+	case c.valueType().Kind() == reflect.Bool:
+		return []filter{{c.name, func(value string) bool { return value == "yes" || value == "no" },
+			func(q *statement.Query, value, _ string) { q.Where(cell+" = ?", value == "yes") }}}
+	case locale.KindOf(c.valueType()) == locale.Date:
+		return []filter{
+			{c.name + "-from", isDay, func(q *statement.Query, day, _ string) { q.Where(cell+" >= ?", c.startOf(day)) }},
+			{c.name + "-to", isDay, func(q *statement.Query, day, _ string) { whereUntil(q, c, cell, day) }},
+		}
+	}
+	return nil
+}
+
+func isDay(text string) bool {
+	day, err := time.Parse(time.DateOnly, text)
+	return err == nil && day.Year() > 0
+}
+
+// startOf returns what the database compares the column with. On SQLite, a day sorts before all its times.
+func (c column) startOf(day string) string {
+	if c.is("utc") {
+		return day + " 00:00:00" + utcOffset
+	}
+	return day
+}
+
+// whereUntil includes all times of a day.
+func whereUntil(q *statement.Query, c column, cell, day string) {
+	last, _ := time.Parse(time.DateOnly, day) // isDay has accepted it
+	if next := last.AddDate(0, 0, 1); next.Year() <= lastYear {
+		q.Where(cell+" < ?", c.startOf(next.Format(time.DateOnly)))
+	} else {
+		q.Where(cell + " IS NOT NULL")
+	}
+}
+
+func (t *Table) referenceFilter(c column) filter {
+	source := t.def.References[c.name]
+	accepts := func(id string) bool { return id != "" && len(id) <= maxFilterID && statement.IsStorable(id) }
+	return filter{c.name, accepts, func(q *statement.Query, id, user string) {
+		if id == filterMine && t.refersToUsers(c) {
+			id = user
+		} else if id == filterNone && source.Key != statement.TextKey {
+			q.Where(t.isEmptySQL(c))
+			return
+		}
+		ids := q.BindIDs(source.Key, id)
+		if f := c.tags; f != nil {
+			q.Where(t.id.sql(t.def.Alias) + " IN (SELECT " + f.rowColumn() + " " + f.from() + " WHERE " + f.tagColumn() + " IN " + ids + ")")
+		} else {
+			q.Where(c.sql(t.def.Alias) + " IN " + ids)
+		}
+	}}
+}
+
+func (t *Table) isEmptySQL(c column) string {
+	switch cell := c.sql(t.def.Alias); {
+	case c.tags != nil:
+		return "NOT EXISTS (SELECT 1 " + c.tags.linksOf(t) + ")"
+	case c.is("null") || c.keyType != 0:
+		return cell + " IS NULL"
+	default:
+		return cell + " IS NULL OR " + cell + " = ''"
+	}
+}
+
+func (t *Table) refersToUsers(c column) bool {
+	source := t.def.References[c.name]
+	return source != nil && t.def.Users.Of != nil && strings.EqualFold(source.Table, t.def.Users.Table)
+}
+
+// filtersIn returns the filters of an address that the table understands, and reports whether one of them needs the user.
+func (t *Table) filtersIn(query url.Values) (encoded string, needsUser bool) {
+	known := url.Values{}
+	for _, f := range t.filters {
+		if value := query.Get(f.parameter); f.accepts(value) {
+			known.Set(f.parameter, value)
+			c, _ := t.column(f.parameter)
+			needsUser = needsUser || value == filterMine && t.refersToUsers(c)
+		}
+	}
+	return known.Encode(), needsUser
+}
+
+// addFilters adds the conditions for the filters of a state.
+func (t *Table) addFilters(q *statement.Query, state State) {
+	query, _ := url.ParseQuery(state.Filters) // leaves out a malformed parameter
+	for _, f := range t.filters {
+		if value := query.Get(f.parameter); f.accepts(value) {
+			f.narrow(q, value, state.Me)
+		}
+	}
+}
+
+// OfferToFilter answers the filter of the reference or the tags in Lookup.Field. It finds only what one of these rows has, so it shows no
+// label that the list would not show.
+func (r *Rows) OfferToFilter(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
+	c, _ := r.column(lookup.Field)
+	source := r.def.References[c.name]
+	if source == nil || !c.is("filter") {
+		return nil, fmt.Errorf("table %s: no reference with the fieldtag filter has the name %q in JSON", r.def.Name, lookup.Field)
+	}
+	q := source.query(lookup)
+	r.whereUsed(&q, c, source)
+	found, err := source.findAmong(ctx, tx, r.sight, q, lookup)
+	if lookup.Text != "" {
+		return offered(found), err
+	}
+	return append(r.wordsOfFilter(c), offered(found)...), err
+}
+
+// whereUsed keeps the rows of a source to which a column of these rows refers.
+func (r *Rows) whereUsed(q *statement.Query, c column, source *Source) {
+	const alias = "listed"
+	from, cell := "FROM "+statement.Quote(r.def.Name)+" AS "+alias, c.sql(alias)
+	if f := c.tags; f != nil { // its links follow the rule of their rows
+		from, cell = "FROM "+statement.Quote(f.Name)+" AS "+alias, alias+"."+statement.Quote(f.TagColumn)
+	}
+	key, inScope := statement.Quote(source.Table)+"."+statement.Quote(source.keyColumn()), "TRUE"
+	if r.scopeColumn != "" {
+		inScope = q.Bind(alias+"."+statement.Quote(r.scopeColumn)+" = ?", r.scope)
+	}
+	// A shared table can be far larger than the rows of one scope, and the column of an existing table may have no index.
+	if r.scopeColumn != "" && source.InScope == "" || r.isExisting() {
+		q.Where(key + " IN (SELECT " + cell + " " + from + " WHERE " + inScope + ")")
+	} else {
+		q.Where("EXISTS (SELECT 1 " + from + " WHERE " + cell + " = " + key + " AND " + inScope + ")")
+	}
+}
+
+// wordsOfFilter returns the choices of a filter that are no ids. A reference can be empty if it has the fieldtag null, or if Validate allows it.
+func (t *Table) wordsOfFilter(c column) (words []views.Choice) {
+	if t.refersToUsers(c) {
+		words = append(words, views.Choice{ID: filterMine, Label: t.locale.Say(textMine)})
+	}
+	isRequired := !c.is("null") && ImportedRow{Problems: problemsOf(t.newRow())}.HasProblem(c.name)
+	if !isRequired && c.keyType != statement.TextKey {
+		words = append(words, views.Choice{ID: filterNone, Label: t.locale.Say(textNone)})
+	}
+	return words
+}
