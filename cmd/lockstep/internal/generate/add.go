@@ -51,7 +51,10 @@ func (app *application) planFields(request request, compile compiler) (addition,
 		return addition{}, err
 	}
 	notes = slices.Concat(notes, e.notesOnStoredRows(), e.notesOnFields(e.fields), []string{adviceToTest})
-	added := addition{files: []file{e.migration}, changed: changed, record: record, feature: e.goPackage, path: e.wayTo(e.Path(), e.Many), notes: notes}
+	added := addition{changed: changed, record: record, feature: e.goPackage, path: e.wayTo(e.Path(), e.Many), notes: notes}
+	if e.needsMigration() {
+		added.files = []file{e.migration}
+	}
 	if problem != nil {
 		added.unfinished = fmt.Errorf("the files are written, but %w\n%s", problem, adviceToFinish)
 	}
@@ -91,6 +94,11 @@ func (app *application) extend(request request) (extension, error) {
 	subject := "add_" + e.fields[0].Name + name(textIf(len(e.fields) > 1, "_and_more")) + "_to_" + e.Many
 	e.migration = file{m.nextFile(subject, app.appliesLate), script}
 	return e, err
+}
+
+// needsMigration is false if the new fields are all sums.
+func (e extension) needsMigration() bool {
+	return slices.ContainsFunc(e.fields, func(f *field) bool { return !f.IsSum() })
 }
 
 // filesIn returns the code that people write in a folder, by the names there.
@@ -143,7 +151,9 @@ func (e extension) errorWithLines(problem error) error {
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		lines.WriteString(merge.Diff(path.Join(e.folder(), name), string(before[name]), string(after[name])))
 	}
-	lines.WriteString(merge.Diff(e.migration.name, "", string(e.migration.content)))
+	if e.needsMigration() {
+		lines.WriteString(merge.Diff(e.migration.name, "", string(e.migration.content)))
+	}
 	lines.WriteString(merge.Diff(definitionFile(e.Many), "", definitionOf(e.fields)))
 	return fmt.Errorf("the new fields need these lines, shown in the code as it was generated:\n\n%s\nNothing has changed, because %w\n"+
 		"Change your code and try again. Or repeat the command with --force, which writes all these lines, and leaves the rest to you", &lines, problem)
@@ -165,7 +175,7 @@ func (e extension) notesOnStoredRows() []string {
 	var notes []string
 	for _, f := range e.fields {
 		switch value := f.valueOfStoredRows(); {
-		case f.IsOptional || !e.altersTableOf(f):
+		case f.IsOptional || f.IsSum() || !e.altersTableOf(f):
 		case value == "" || value == "''":
 			notes = append(notes, fmt.Sprintf("In stored %s, %s is empty. Users can still save them, and must fill it in for a new one.", f.of.Many.Words(), f.Name))
 		default:

@@ -68,6 +68,8 @@ func (app *application) checkNewFields(definition request, fields []string, tabl
 			return fmt.Errorf("%s has the field %s already, and --add changes no field. %s", r.Many, other.typed, stepsByHand)
 		case f.of != r && !slices.Contains(recordedLines, f.of) && stored != nil:
 			err = fmt.Errorf("a migration already creates the table %s: choose another name before the dot", f.of.Many)
+		case f.IsTags() && tables[string(f.LinkTable())] != nil:
+			err = fmt.Errorf("a migration already creates the table %s: choose another name", f.LinkTable())
 		case app.hasJSONName(f) && !stored.has(string(f.Column())):
 			err = fmt.Errorf("the struct %s already has a field with that name in its tag json: choose another name", f.of.RowType())
 		case stored.has(string(f.Column())) && !f.of.hasColumn(string(f.Column())):

@@ -11,12 +11,12 @@ import (
 	"strings"
 )
 
-// migrationOf returns the SQL that adds some fields to the stored tables. It creates the table of lines that are new.
+// migrationOf returns the SQL that adds some fields to the stored tables. It creates the tables of lines and tags that are new.
 func (r *resource) migrationOf(fields []*field, stored schema) []byte {
 	var b bytes.Buffer
 	b.WriteString("-- +goose Up")
 	for _, part := range r.withLines() {
-		added := part.fieldsWhere(func(f *field) bool { return slices.Contains(fields, f) })
+		added := part.fieldsWhere(func(f *field) bool { return slices.Contains(fields, f) && f.hasOwnColumn() })
 		if len(added) == 0 {
 			continue
 		}
@@ -37,6 +37,7 @@ func (r *resource) migrationOf(fields []*field, stored schema) []byte {
 			writeIndexesOfReferences(&b, added)
 		}
 	}
+	writeLinkTables(&b, fields)
 	return b.Bytes()
 }
 

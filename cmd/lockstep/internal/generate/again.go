@@ -37,15 +37,15 @@ func (r request) withAddedOf(earlier request) request {
 func (r *resource) checkStored(m migrations) error {
 	_, hasTable := m.tables[string(r.Many)]
 	isGenerated := slices.Contains(m.subjects, string(r.Many)) && !slices.Contains(accountTables, string(r.Many))
-	for _, part := range slices.Concat([]*resource{r}, r.Lines) {
-		table := string(part.Many)
+	for _, part := range slices.Concat(each(r.withLines(), func(part *resource) name { return part.Many }), each(r.Tags(), (*field).LinkTable)) {
+		table := string(part)
 		stored, exists := m.tables[table]
 		difference := stored.differenceFrom(r.tables[table])
 		switch {
 		case exists && (!hasTable || !isGenerated):
 			return fmt.Errorf("a migration already creates the table %s: choose another name, or change that table with a new migration", table)
 		case !exists && hasTable:
-			return fmt.Errorf("a migration already creates the table %s, but none creates %s: leave out these lines, or choose another name", r.Many, table)
+			return fmt.Errorf("a migration already creates the table %s, but none creates %s: leave out its fields, or choose another name", r.Many, table)
 		case exists && difference != "":
 			return r.errorOfStored(table, difference)
 		}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 )
 
 // right is the code that says who may use a resource.
@@ -132,7 +131,8 @@ func (r *resource) Editor() editor {
 		Delete: "string(list.At(" + r.Address("/delete") + "))",
 	}
 	if r.HasPage {
-		e = editor{place: r.OnPage(), Save: `string(self.With("back", string(` + r.OnPage().Link + ")))", Delete: `string(self+"/delete")`}
+		back := `.With("back", string(` + r.OnPage().Link + ")))"
+		e = editor{place: r.OnPage(), Save: "string(self" + back, Delete: `string((self + "/delete")` + back}
 	}
 	e.Fields = r.ForFields(e.team) + "row"
 	return e
@@ -174,38 +174,23 @@ func (r *resource) CellsCall() cellsCall {
 // TitleLink returns the code for the address to which the title of the variable row leads.
 func (r *resource) TitleLink() string {
 	if r.HasPage {
-		return "ui.Link(" + r.AddressIn("team", "/", "row.ID") + ")"
+		return "ui.Link(" + r.AddressIn("team", "/", "row.ID") + ").From(c.List)"
 	}
 	return `c.List.With("edit", row.ID)`
 }
 
-// choices returns the code for what the combobox of a reference offers.
+// choices returns the code for what the combobox of a reference, or the picker of tags, offers.
 func (f *field) choices() string {
 	scope := strconv.Quote("")
 	if s := f.of.Scope(); s != nil {
 		scope = s.inTemplate
 	}
 	choices := f.Variable() + ".In(" + scope + ")"
-	if f.IsMember() { // the row can have a member who has left
+	if f.IsMember() && !f.IsTags() { // the row can have a member who has left
 		return fmt.Sprintf("ui.WithStored(%s, row.%s, %s)", choices, f.Column().Exported(), f.Text())
 	}
 	if f.mayBeHidden() {
 		return fmt.Sprintf("ui.OrHidden(%s, row.%s)", choices, f.Column().Exported())
 	}
 	return choices
-}
-
-// listStateMembers are the names of table.ListState and listView that a filter can have too. The others are among listParameters.
-var listStateMembers = strings.Fields("Scope Viewer URL Ref May")
-
-// InFilter returns the name of the field in the struct of the list's filter. It hides no member of the embedded table.ListState.
-func (f *field) InFilter() string {
-	member := f.Name.Exported()
-	if !slices.Contains(listStateMembers, member) {
-		return member
-	}
-	for slices.Contains(f.of.members(), member) {
-		member += "Filter"
-	}
-	return member
 }

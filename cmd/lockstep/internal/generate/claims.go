@@ -27,20 +27,21 @@ type identifier struct{ folder, name string }
 // registrars says what the first text among the arguments of a function names.
 // The functions that end with ChoicesOf are those of the starter of release 0.6.
 var registrars = map[string]string{
-	"actors.Define":         "the actor type or live query",
-	"actors.Job":            "the job",
-	"livequery.New":         "the actor type or live query",
-	"table.ChoicesOf":       "the actor type or live query",
-	"table.TeamChoicesOf":   "the actor type or live query",
-	"table.MemberChoicesOf": "the actor type or live query",
-	"table.SharedChoicesOf": "the actor type or live query",
-	"table.NewList":         "the actor type or live query",
-	"table.NewOne":          "the actor type or live query",
-	"table.NewHistory":      "the actor type or live query",
-	"table.NewDeleted":      "the actor type or live query",
-	"table.NewChoices":      "the actor type or live query",
-	"dashboard.Mount":       "the route GET",
-	"views.DefineForm":      "the form",
+	"actors.Define":          "the actor type or live query",
+	"actors.Job":             "the job",
+	"livequery.New":          "the actor type or live query",
+	"table.ChoicesOf":        "the actor type or live query",
+	"table.TeamChoicesOf":    "the actor type or live query",
+	"table.MemberChoicesOf":  "the actor type or live query",
+	"table.SharedChoicesOf":  "the actor type or live query",
+	"table.NewList":          "the actor type or live query",
+	"table.NewOne":           "the actor type or live query",
+	"table.NewHistory":       "the actor type or live query",
+	"table.NewDeleted":       "the actor type or live query",
+	"table.NewChoices":       "the actor type or live query",
+	"table.NewFilterChoices": "the actor type or live query",
+	"dashboard.Mount":        "the route GET",
+	"views.DefineForm":       "the form",
 }
 
 // routerMethods are the registrars that are methods of a router.

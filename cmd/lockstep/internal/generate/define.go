@@ -92,8 +92,8 @@ func (r *resource) define(app *application, request request) error {
 	if err != nil {
 		return err
 	}
-	if len(r.Inputs()) == 0 {
-		return fmt.Errorf("files and lines cannot name a row of %s in its list: add a field like name:string", r.Many)
+	if len(r.titleCandidates()) == 0 {
+		return fmt.Errorf("files, lines, tags and sums cannot name a row of %s in its list: add a field like name:string", r.Many)
 	}
 	if err := app.checkNotExisting(r, fields); err != nil && !r.isRecorded {
 		return err
@@ -112,11 +112,14 @@ func (r *resource) define(app *application, request request) error {
 	for _, part := range r.withLines() {
 		part.markTitle(app.titles[string(part.Many)])
 	}
+	r.markParents(request.under)
 	for _, f := range slices.Concat(fields, added) {
-		if !f.IsReference() {
-			continue
+		if f.HasChoices() {
+			err = f.resolve(r.tables)
+		} else if f.IsSum() {
+			err = f.resolveFormula()
 		}
-		if err := f.resolve(r.tables); err != nil {
+		if err != nil {
 			return fmt.Errorf("%s: %w", f.typed, err)
 		}
 	}
@@ -244,7 +247,7 @@ func (r *resource) checkField(f *field) error {
 	instead := fmt.Sprintf("choose another name, such as %s_%s", r.One, f.Name)
 	switch {
 	case r.Root().isRecorded:
-	case isKeyword(string(f.Column())):
+	case isKeyword(string(f.Column())) && f.hasOwnColumn():
 		return fmt.Errorf("%q is a keyword of SQL: %s", f.Name, instead)
 	case slices.Contains(standardColumns, string(f.Name)) && (!r.IsTeam || f.Column() != "owner_id"):
 		return fmt.Errorf("the command manages the columns %s itself: leave the field out, or %s", strings.Join(standardColumns, ", "), instead)
@@ -252,7 +255,7 @@ func (r *resource) checkField(f *field) error {
 		return fmt.Errorf("with --team, the command manages the team of a row itself: leave the field out, or %s", instead)
 	case r.tables.hasTeams() && f.Column() == "team_id":
 		return fmt.Errorf("the column team_id is for rows that belong to a team: use --team in place of the field, or %s", instead)
-	case f.IsFilter() && slices.Contains(listParameters, string(f.Name)):
+	case f.hidesParameter():
 		return fmt.Errorf("the field gets a filter, and each list already uses %q: %s", f.Name, instead)
 	}
 	for _, member := range f.members() {

@@ -4,6 +4,7 @@ package generate
 // an added field touches no other.
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -63,6 +64,7 @@ func (r *resource) Def() string {
 		textIf(r.treeParent() != "", fmt.Sprintf("Parent: %q", r.treeParent())),
 		listField("Enums", "table.Enums", each(r.Enums(), withVariable)),
 		listField("Lines", "table.Lines", each(r.Lines, func(l *resource) string { return fmt.Sprintf("%q: %s", l.Slice, l.OfLine("Rows")) })),
+		listField("Tags", "table.Tags", each(r.Tags(), (*field).tagTable)),
 	)
 }
 
@@ -85,11 +87,18 @@ func (r *resource) existingField() string {
 	)
 }
 
-// Source returns the table.Source of a reference. The live queries of the resource follow its tables too.
+// ChoiceType returns the type of the labels that the field offers.
+func (f *field) ChoiceType() string {
+	return cmp.Or(textIf(f.IsTags(), "string"), f.Target.LabelType())
+}
+
+// Source returns the table.Source of a reference or of tags. The live queries of the resource follow its tables too.
 func (f *field) Source() string {
 	t, own := f.Target, f.of.Scope()
 	label := strconv.Quote(t.Label(""))
-	if strings.Contains(label, `\"`) {
+	if f.IsTags() {
+		label = strconv.Quote(t.text(""))
+	} else if strings.Contains(label, `\"`) {
 		label = "`" + t.Label("") + "`"
 	}
 	reads := map[string]string{}
@@ -100,6 +109,9 @@ func (f *field) Source() string {
 		}
 	}
 	items := []string{fmt.Sprintf("Table: %q", t.Table), "Label: " + label}
+	if t.parent != nil {
+		items = append(items, fmt.Sprintf("Parent: %q", t.parent.text("")))
+	}
 	switch {
 	case t.existing != nil:
 		items = append(items, fmt.Sprintf("KeyColumn: %q", t.existing.referred.Name), "Key: "+keyTypeOf(t.existing.referred))
@@ -121,6 +133,9 @@ func (r *resource) Queries() []guarded {
 	queries := []guarded{{"List", may.Read}, {"One", may.Read}}
 	if r.HasHistory {
 		queries = append(queries, guarded{"History", may.Read}, guarded{"Deleted", may.Delete})
+	}
+	if r.HasFilterChoices() {
+		queries = append(queries, guarded{"FilterChoices", may.Read})
 	}
 	for _, f := range r.allReferences() {
 		queries = append(queries, guarded{f.Variable(), may.Change})

@@ -125,7 +125,8 @@ func (f *field) adaptKind() {
 	}
 	f.kind = kindNamed(kindName)
 	f.kind.isWide = kindName == "text"
-	if f.stored.isReadOnly || len(f.Values) > maxTabs {
+	mayBeNumber := c.Type == catalog.Instant && !f.of.Existing.db.IsPostgres // which a day cannot be compared with
+	if f.stored.isReadOnly || len(f.Values) > maxTabs || mayBeNumber {
 		f.kind.filter = ""
 	}
 	switch constant, _ := c.Constant(); {
@@ -144,7 +145,7 @@ func (f *field) adaptKind() {
 // addNamed adds a field under a name that is free.
 func (r *resource) addNamed(f *field) {
 	isTaken := func() bool {
-		return f.IsFilter() && slices.Contains(listParameters, string(f.Name)) ||
+		return f.hidesParameter() ||
 			slices.ContainsFunc(f.members(), func(member string) bool { return slices.Contains(r.members(), member) })
 	}
 	for wanted, n := f.Name, 2; isTaken(); n++ {
@@ -195,7 +196,9 @@ func (r *resource) chooseListed() {
 		r.Existing.notef("The list has no room for %s. The dialog and the export have them.", strings.Join(surplus, ", "))
 	}
 	for _, f := range r.fieldsWhere(func(f *field) bool { return f.stored.isUnlisted }) {
-		f.kind.order = nil
+		if f.kind.order = nil; !f.HasTabs() {
+			f.kind.filter = ""
+		}
 	}
 }
 
@@ -220,17 +223,14 @@ func (f *field) storedDeclaration() string {
 		return declare(f.Name, "string", s.expression, `fieldtag:"title,search,sort" form:"server"`)
 	}
 	written := f.storageTags()
-	isKeyTitle := f.of.Title().isKey() // then users know a row by what it refers to
-	isSearched := isTitle || c.Type == catalog.Text && !f.IsReference() && !isSecret(c) || f.IsReference() && isKeyTitle
+	isSearched := isTitle || c.Type == catalog.Text && !isSecret(c) || f.IsReference()
+	filter := textIf(f.IsFilter(), "filter")
 	shown := joinWords(textIf(isSearched, "search"), textIf(f.IsSorted(), "sort"), "export")
 	label := fmt.Sprintf(" label:%q", s.label)
 	ownLabel := textIf(s.label != capitalize(strings.ReplaceAll(string(f.Name), "_", " ")), label)
 	title := textIf(isTitle, "title")
 	if f.IsReference() {
-		idTags := label
-		if written != "" {
-			idTags = fmt.Sprintf("fieldtag:%q%s", written, label)
-		}
+		idTags := fieldtag(written, filter) + label
 		labelTags := fmt.Sprintf(`fieldtag:%q%s form:"server"`, joinWords(title, shown), ownLabel)
 		return declare(f.Column(), "string", dbTagOf(c), idTags) + "\n" + declare(f.Name, "string", f.Target.Label(f.Target.Alias+"."), labelTags)
 	}
@@ -239,7 +239,7 @@ func (f *field) storedDeclaration() string {
 	if s.isReadOnly {
 		formTags = `form:"server"`
 	}
-	tags := fmt.Sprintf("fieldtag:%q%s %s", joinWords(title, written, shown), ownLabel, formTags)
+	tags := fmt.Sprintf("fieldtag:%q%s %s", joinWords(title, written, filter, shown), ownLabel, formTags)
 	return declare(f.Name, goType, cmp.Or(s.expression, dbTagOf(c)), tags)
 }
 

@@ -26,8 +26,10 @@ type field struct {
 	IsAdded              bool         // by --add, so stored rows can lack its value
 	typed                string       // with the name of its lines
 	Values               []string     // of an enum
-	Target               target       // of a reference
+	Target               target       // of a reference, or of tags
 	Page                 *parentPage  // of a reference that --under names
+	formula              *formula     // of a sum
+	isSummed             bool         // a sum has it as a factor
 	upload               *upload      // of a file
 	stored               *storedField // of a table that exists
 	kind                 kind
@@ -82,7 +84,7 @@ func (f *field) parseTarget(typed string) (err error) {
 
 // argument returns the field as a record has it. It leaves nothing to a default, which a later release may change.
 func (f *field) argument() string {
-	detail := cmp.Or(strings.Join(f.Values, ","), string(f.Target.Table), f.upload.argument())
+	detail := cmp.Or(strings.Join(f.Values, ","), string(f.Target.Table), f.upload.argument(), f.formula.argument())
 	return f.fullName() + ":" + f.kind.name + textIf(detail != "", ":"+detail) + textIf(f.IsUnique, ":"+uniqueWord) + textIf(f.IsOptional, "?")
 }
 
@@ -92,15 +94,31 @@ func (f *field) fullName() string {
 }
 
 // IsReference reports whether the field holds the id of a row.
-func (f *field) IsReference() bool { return f.Target.Table != "" }
+func (f *field) IsReference() bool { return f.HasChoices() && !f.IsTags() }
+
+// HasChoices reports whether the field is a reference or tags.
+func (f *field) HasChoices() bool { return f.Target.Table != "" }
+
+// hasOwnColumn reports whether the resource's table stores the field.
+func (f *field) hasOwnColumn() bool { return f.kind.sqlType != "" }
 
 // isPointer reports whether a number or a bool can be NULL. Stored rows cannot all get the same value in a unique field.
 func (f *field) isPointer() bool {
 	return f.kind.empty == nullPointer && (f.IsOptional || f.IsAdded && f.IsUnique)
 }
 
-// IsFilter reports whether the list has tabs for the field.
-func (f *field) IsFilter() bool { return f.kind.filter != "" && f.of.parent == nil }
+// IsFilter reports whether the list can be filtered by the field. The filter of a unique reference would find one row.
+func (f *field) IsFilter() bool {
+	return f.kind.filter != "" && f.of.parent == nil && !(f.IsReference() && f.IsUnique)
+}
+
+// HasTabs reports whether the list has a tab for each value of the field.
+func (f *field) HasTabs() bool { return f.IsFilter() && f.kind.filter == tabsFilter }
+
+// hidesParameter reports whether the field's filter would have a parameter that each list uses.
+func (f *field) hidesParameter() bool {
+	return f.HasTabs() && slices.Contains(listParameters, string(f.Name))
+}
 
 // IsSorted reports whether the list can be sorted by the field.
 func (f *field) IsSorted() bool { return f.kind.order != nil && f.of.parent == nil }
@@ -110,7 +128,10 @@ func (f *field) isSearched() bool { return strings.Contains(f.kind.fieldtags, "s
 
 // Column returns the name in SQL, in JSON and in forms.
 func (f *field) Column() name {
-	if f.IsReference() {
+	switch {
+	case f.IsTags():
+		return f.TagColumn() + "s"
+	case f.IsReference():
 		return f.Name + "_id"
 	}
 	return f.Name

@@ -43,8 +43,6 @@ func (f *field) expand(piece string) string {
 			return fmt.Sprintf("%q, %q", f.Label(), f.Column())
 		case "file":
 			return f.fileAddress()
-		case "filter": // f.Category
-			return "f." + f.InFilter()
 		case "required":
 			return textIf(!f.IsOptional, ", ui.Required")
 		case "checked": // what a select or a checkbox sends
@@ -92,11 +90,15 @@ func (f *field) code() code {
 
 // Declaration returns the field of the struct. A reference has a second one for the label of its row, and a file for its edit.
 func (f *field) Declaration() string {
-	if f.stored != nil {
+	switch {
+	case f.stored != nil:
 		return f.storedDeclaration()
+	case f.IsTags():
+		return f.tagsDeclaration()
+	case f.IsSum():
+		return f.sumDeclaration()
 	}
-	label := fmt.Sprintf(" label:%q", f.Label())
-	shown := textIf(f.fieldtags() != "", fmt.Sprintf("fieldtag:%q", f.fieldtags())) + textIf(f.Name.hasInitialism(), label)
+	shown := f.shownTags()
 	if !f.IsReference() {
 		goType := textIf(f.isPointer(), "*") + f.kind.goType
 		declaration := declare(f.Name, goType, string(f.Name), shown+" "+f.kind.tags+f.upload.tags())
@@ -106,8 +108,9 @@ func (f *field) Declaration() string {
 		return declaration
 	}
 	t := f.Target
-	return declare(f.Column(), f.kind.goType, string(f.Column()), textIf(f.IsOptional || f.IsAdded, `fieldtag:"null"`)+label) + "\n" +
-		declare(f.Name, t.optionalLabelType(), t.Label(t.Alias+"."), shown+` form:"server"`) +
+	idTags := fieldtag(textIf(f.IsOptional || f.IsAdded, "null"), textIf(f.IsFilter(), "filter")) + fmt.Sprintf(" label:%q", f.Label())
+	return declare(f.Column(), f.kind.goType, string(f.Column()), idTags) + "\n" +
+		declare(f.Name, t.optionalLabelType(), f.shownLabel(), shown+` form:"server"`) +
 		textIf(f.hasSeenField(), "\n"+declare(f.seenName(), "string", t.Alias+".id", `form:"server"`)+` // "" if the viewer cannot see that row`)
 }
 
@@ -116,17 +119,31 @@ func declare(field name, goType, db, tags string) string {
 	return fmt.Sprintf("%s %s `%s`", field.Exported(), goType, tags)
 }
 
+// fieldtag returns that tag with the words that are not "", or "" if there are none.
+func fieldtag(words ...string) string {
+	joined := joinWords(words...)
+	return textIf(joined != "", fmt.Sprintf("fieldtag:%q", joined))
+}
+
+// shownTags returns the tags of the struct's field that users see.
+func (f *field) shownTags() string {
+	return fieldtag(f.fieldtags()) + textIf(f.Name.hasInitialism(), fmt.Sprintf(" label:%q", f.Label()))
+}
+
 func (f *field) fieldtags() string {
 	isTitle := f == f.of.Title()
 	words := strings.Fields(textIf(isTitle, "title ") + strings.ReplaceAll(f.kind.fieldtags, ",", " "))
 	if f.of.parent != nil || f.IsFile() { // no list searches, sorts or exports it
 		return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "search" }), ",")
 	}
-	if isTitle && !f.isSearched() {
+	if isTitle && !f.isSearched() || f.HasChoices() {
 		words = append(words, "search")
 	}
 	if f.IsSorted() {
 		words = append(words, "sort")
+	}
+	if f.IsFilter() && !f.HasChoices() {
+		words = append(words, "filter")
 	}
 	return strings.Join(append(words, "export"), ",")
 }
@@ -175,11 +192,17 @@ func (f *field) Input() string {
 		return f.storedInput()
 	}
 	isFirst := f.of.parent == nil && f == f.of.Inputs()[0]
-	return f.expand(f.code().input) + textIf(isFirst, ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
+	return f.expand(f.code().input) + textIf(isFirst && !f.IsTags(), ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") +
+		textIf(f.isSummed, ", ui.Summed") + ")"
 }
 
 // Variable returns the name of the values of an enum or a bool, or of the choices of a reference.
 func (f *field) Variable() string { return f.expand(f.kind.values) }
 
-// Filter returns the value with which the list compares the field's column.
-func (f *field) Filter() string { return f.expand(f.kind.filter) }
+// Filter returns the control that filters the list by the field. The page of the row to which a reference of --under leads needs none.
+func (f *field) Filter() string {
+	if f.Page != nil {
+		return f.expand("if f.$Field == \"\" {\n" + f.kind.filter + "\n}")
+	}
+	return f.expand(f.kind.filter)
+}

@@ -38,10 +38,11 @@ example:
 
 types, each optional with ? at its end:
   string  text  email  url  int  float  money  bool  date  datetime  enum:A,B,…  references  references:TABLE
-  file  file:image  file:pdf,20MB
+  tags  tags:TABLE  file  file:image  file:pdf,20MB  'sum:lines.quantity*price'
 
 :unique after a type refuses a value that another row of the same owner or team has, as in sku:string:unique.
-A field with a dot, such as lines.price:money, belongs to rows that are edited in the form of their parent.
+A field with a dot, such as lines.price:money, belongs to rows that are edited in the form of their parent. A sum adds those up.
+tags are any number of rows of another table, which is a many-to-many relation.
 
 flags:
   --team            each team has its own data; the first such command adds teams, members and invitations

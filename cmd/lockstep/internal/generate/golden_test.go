@@ -29,17 +29,20 @@ var goldenCommands = map[string]struct {
 	},
 	"admin": {nil, "--admin --history --under parent folders name:string parent:references:folders? archived:bool scope:enum:private,public"},
 	"team": {
-		[]string{"--team --page customers name:string", "--shared services name:string"},
+		[]string{"--team --page customers name:string", "--shared services name:string", "--team tags name:string"},
 		"--team --history --under customer invoices subject:string customer:references seller:references:users? status:enum:draft,paid " +
-			"pdf:file:pdf? lines.service:references lines.price:money",
+			"pdf:file:pdf? lines.service:references lines.price:money total:sum:lines.price tags:tags? due:date",
 	},
-	"team-dialog":       {[]string{firstOfATeam}, "--team calls subject:string customer:references"},
+	"team-dialog": {
+		[]string{"--team --page customers name:string", "--team --under customer sites name:string customer:references"},
+		"--team calls subject:string site:references",
+	},
 	"table":             {[]string{"--shared --page --table Artist artists"}, "--shared --table Album albums --under artist"},
 	"table-without-add": {nil, "--admin --table Artist artists"},
 	"add": {
 		[]string{"--team customers name:string", "--team calls subject:string customer:references lines.minutes:int"},
 		"--add calls name:string:unique number:int:unique fee:money due:date state:enum:open,done next:references:calls? " +
-			"scan:file lines.billed:bool lines.payer:references:customers parts.item:string",
+			"scan:file lines.billed:bool lines.payer:references:customers parts.item:string helpers:tags:users duration:sum:lines.minutes",
 	},
 	"actor": {nil, "--actor auction"},
 }

@@ -22,7 +22,7 @@ var reservedPrefixes = []string{"sqlite_", "pg_", "lockstep_", "goose_"}
 // standardColumns are those that a resource has without a field.
 var standardColumns = []string{"id", "owner", "created"}
 
-// listParameters are the names that the address and the filter of each list use.
-var listParameters = []string{"q", "search", "sort", "page", "new", "edit", "list_state"}
+// listParameters are the names that the address of each list uses.
+var listParameters = []string{"q", "sort", "page", "from", "new", "edit"}
 
 func isKeyword(word string) bool { return slices.Contains(sqlKeywords, word) }

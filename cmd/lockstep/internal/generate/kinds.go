@@ -14,7 +14,7 @@ type kind struct {
 	otherwise string                     // what other generators and databases call it
 	parse     func(*field, string) error // reads what follows the type; nil if nothing may
 
-	goType, sqlType string
+	goType, sqlType string // sqlType is "" if the field has no column
 	empty           emptiness
 	sqlRest, unit   string // the end of the column's definition, and its comment
 	fieldtags, tags string // of the struct's field, besides those that all fields have
@@ -22,7 +22,7 @@ type kind struct {
 	unique          string // the SQL of what must differ; "" if it cannot be unique
 
 	values string // the variable with the possible values
-	filter string // the argument of the filter's condition; "" if the list has no tabs
+	filter string // the control that filters the list by it, or ""
 
 	required code
 	optional code // what differs if the field ends with ?
@@ -65,6 +65,10 @@ const (
 	formattedCell = `@c.Text($head, value.Format(row.$Name))`
 	numberCell    = `@c.Number($head, value.Format(row.$Name))`
 	linkCell      = `@c.Link($head, string(row.$Name), row.$Name.Href())`
+
+	tabsFilter   = `@ui.FilterTabs(list, $label, "$column", $values)`
+	selectFilter = `@ui.FilterSelect(list, $label, "$column", FilterChoices.In(f.Scope, "$column"))`
+	daysFilter   = `@ui.FilterDays(list, $label, "$column")`
 )
 
 var kinds = []kind{
@@ -132,7 +136,7 @@ var kinds = []kind{
 	},
 	{
 		name: "bool", otherwise: "boolean checkbox", goType: "bool", sqlType: "boolean", empty: nullPointer,
-		sqlRest: "CHECK ($column IN (false, true))", order: byValue, values: "ui.YesOrNo", filter: `$filter == "yes"`,
+		sqlRest: "CHECK ($column IN (false, true))", order: byValue, values: "ui.YesOrNo", filter: tabsFilter,
 		required: code{cell: "@c.Cell($head) {\n\t\t@ui.YesNo(row.$Name)\n\t}", input: `@ui.CheckField($input, row.$Field`},
 		optional: code{cell: formattedCell, input: `@ui.YesNoField($input, row.$Field`},
 		sample:   sample{"$checked", "true", "true"},
@@ -140,7 +144,7 @@ var kinds = []kind{
 	},
 	{
 		name: "date", otherwise: "day", goType: "value.Date", sqlType: "date", empty: nullText,
-		order: byValue, unique: "$column",
+		order: byValue, unique: "$column", filter: daysFilter,
 		required: code{
 			check: `in.$Field != "", "missing", "Enter a date."`,
 			cell:  formattedCell,
@@ -150,7 +154,7 @@ var kinds = []kind{
 	},
 	{
 		name: "datetime", otherwise: "time timestamp timestamptz naive_datetime utc_datetime", goType: "value.DateTime", sqlType: "timestamp",
-		empty: nullText, order: byValue, unique: "$column",
+		empty: nullText, order: byValue, unique: "$column", filter: daysFilter,
 		required: code{
 			check: `in.$Field != "", "missing", "Enter a date and a time."`,
 			cell:  formattedCell,
@@ -160,10 +164,10 @@ var kinds = []kind{
 	},
 	{
 		name: "enum", otherwise: "select choice", parse: (*field).parseValues, goType: "string", sqlType: "text",
-		order: byPosition, values: "${variable}Values", filter: "$filter",
+		order: byPosition, values: "${variable}Values", filter: tabsFilter,
 		required: code{
 			check: `slices.Contains($values, in.$Field), "unknown", "Choose the $words."`,
-			cell:  "@c.Cell($head) {\n\t\t@ui.Badge($values, row.$Name)\n\t}",
+			cell:  "@c.Cell($head) {\n\t\t@${variable}Colors.Badge(row.$Name)\n\t}",
 			input: `@ui.SelectField($input, row.$Field, $values$required`,
 		},
 		optional: code{check: `in.$Field == "" || slices.Contains($values, in.$Field), "unknown", "Choose the $words."`},
@@ -172,12 +176,26 @@ var kinds = []kind{
 	},
 	{
 		name: "references", otherwise: "ref belongs_to fk", parse: (*field).parseTarget, goType: "string", sqlType: "text", empty: nullText,
-		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", values: "${variable}Choices", isWide: true,
+		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", values: "${variable}Choices", filter: selectFilter, isWide: true,
 		required: code{
 			check: `in.$Field != "", "missing", "Choose the $words."`,
 			cell:  `@c.Text($head, value.Reference(row.$Field, row.$Name))`,
 			input: `@ui.ReferenceField($input, row.$Field, $choices$required`,
 		},
+	},
+	{
+		name: tagsKind, otherwise: "tag many many_to_many many-to-many has_many multiselect", parse: (*field).parseTags,
+		values: "${variable}Choices", filter: selectFilter,
+		required: code{
+			check: `len(in.$Field) >= 1 && len(in.$Field) <= 100, "count", "Choose 1 to 100 $words."`,
+			cell:  `@c.Tags($label, row.$Name)`,
+			input: `@ui.TagsField($input, row.$Field, row.$Name, $choices$required`,
+		},
+		optional: code{check: `len(in.$Field) <= 100, "count", "Choose at most 100 $words."`},
+	},
+	{
+		name: "sum", otherwise: "total", parse: (*field).parseFormula, order: byLabel,
+		required: code{cell: numberCell},
 	},
 	{
 		name: "file", otherwise: "attachment upload image photo pdf blob", parse: (*field).parseUpload, goType: "actors.File", sqlType: "text",
@@ -216,7 +234,7 @@ func findKind(of name, typed string) (kind, error) {
 // kind returns the kind whose fields get such a column, and reports whether there is one.
 func (c column) kind() (kind, bool) {
 	for _, k := range kinds {
-		if strings.Fields(k.sqlType)[0] == c.standardType() && k.unit == c.unit {
+		if sqlType, _, _ := strings.Cut(k.sqlType, " "); sqlType != "" && sqlType == c.standardType() && k.unit == c.unit {
 			return k, true
 		}
 	}

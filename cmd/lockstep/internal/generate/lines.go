@@ -14,7 +14,7 @@ var lineColumns = []string{"position"}
 
 // takenByResources are the names that a line cannot have in Go, because each resource has such a type or variable, or liveTable.
 var takenByResources = strings.Fields(`Row Rows List One Filter Add Edit Delete MayUse MayRead MayChange MayDelete History Deleted Restore
-	Feature Live`)
+	FilterChoices Feature Live`)
 
 // cutLines separates lines.price:money into lines and price:money. It reports whether the field's name has a dot.
 func cutLines(typed string) (slice, field string, found bool) {
@@ -53,6 +53,10 @@ func (r *resource) checkLineField(f *field) error {
 	switch {
 	case f.IsFile():
 		return fmt.Errorf("a line cannot have a file: %s", instead)
+	case f.IsTags():
+		return fmt.Errorf("a line cannot have tags: %s", instead)
+	case f.IsSum():
+		return fmt.Errorf("a sum belongs to the row that has the lines: write '%s:sum:%s'", f.Name, f.formula.argument())
 	case f.IsUnique:
 		return fmt.Errorf("a field of a line cannot be unique: leave out :unique, or %s", instead)
 	case f.Target.Table == r.Many:
@@ -104,7 +108,7 @@ func (r *resource) allFields() []*field {
 	return slices.Concat(each(r.withLines(), func(table *resource) []*field { return table.Fields })...)
 }
 
-// allReferences returns the references of the resource and of its lines.
+// allReferences returns the references and the tags of the resource and of its lines.
 func (r *resource) allReferences() []*field {
-	return slices.DeleteFunc(r.allFields(), func(f *field) bool { return !f.IsReference() })
+	return slices.DeleteFunc(r.allFields(), func(f *field) bool { return !f.HasChoices() })
 }

@@ -12,7 +12,8 @@ func (r *resource) migration() []byte {
 	var b bytes.Buffer
 	b.WriteString("-- +goose Up\n")
 	r.writeTable(&b)
-	r.writeIndexes(&b, r.Fields, r.index("by_created", ""))
+	r.writeIndexes(&b, r.Columns(), r.index("by_created", ""))
+	writeLinkTables(&b, r.Fields)
 	for _, lines := range r.Lines {
 		b.WriteString("\n")
 		lines.writeTable(&b)
@@ -54,7 +55,8 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 	if r.parent != nil {
 		width = max(len("position"), len(r.ParentColumn()))
 	}
-	for _, f := range r.Fields {
+	columns := r.Columns()
+	for _, f := range columns {
 		width = max(width, len(f.Column()))
 	}
 	write := func(column name, rest string) { fmt.Fprintf(b, "\t%-*s %s\n", width, column, rest) }
@@ -68,9 +70,9 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 		write(r.ParentColumn(), "text NOT NULL"+textIf(!r.IsTeam, " REFERENCES "+string(r.parent.Many)+" ON DELETE CASCADE")+",")
 		write("position", "bigint NOT NULL,")
 	}
-	for i, f := range r.Fields {
+	for i, f := range columns {
 		rest := f.definition()
-		if i < len(r.Fields)-1 || r.IsTeam {
+		if i < len(columns)-1 || r.IsTeam {
 			rest += ","
 		}
 		if f.kind.unit != "" {
@@ -86,8 +88,10 @@ func (r *resource) writeTeamKeys(b *bytes.Buffer) {
 	if r.parent != nil {
 		keys = append(keys, fmt.Sprintf("FOREIGN KEY (team_id, %s) REFERENCES %s (team_id, id) ON DELETE CASCADE", r.ParentColumn(), r.parent.Many))
 	}
-	for _, f := range r.fieldsWhere((*field).StaysInTeam) {
-		keys = append(keys, f.teamKey())
+	for _, f := range r.References() {
+		if f.StaysInTeam() {
+			keys = append(keys, f.teamKey())
+		}
 	}
 	b.WriteString("\t" + strings.Join(keys, ",\n\t") + "\n")
 }
@@ -157,16 +161,20 @@ func (r *resource) writeIndexes(b *bytes.Buffer, fields []*field, both ...string
 	}
 }
 
-// referenceIndex returns the indexes for deletes in the other table, and for the list on the page of its rows. In a team, a delete needs
-// both columns of the foreign key, because SQLite may otherwise take an index that begins with team_id, and read all rows of the team.
+// referenceIndex returns the indexes for deletes in the other table, for the filter, and for the list on the page of that table's rows. In
+// a team, a delete needs both columns of the foreign key, because SQLite may otherwise take an index that begins with team_id, and read
+// all rows of the team.
 func (f *field) referenceIndex() string {
 	index := func(word, rest string) string {
 		return fmt.Sprintf("CREATE INDEX %s_%s_%s ON %[1]s (%[4]s%s);\n", f.of.Many, word, f.Name, f.Column(), rest)
 	}
-	if f.Page == nil {
-		return index("by", textIf(f.StaysInTeam(), ", team_id"))
+	switch {
+	case f.Page != nil:
+		return index("by", ", created, id") + textIf(f.StaysInTeam(), index("of", ", team_id"))
+	case f.IsFilter():
+		return index("by", ", "+f.of.scopeKey()+"created, id")
 	}
-	return index("by", ", created, id") + textIf(f.StaysInTeam(), index("of", ", team_id"))
+	return index("by", textIf(f.StaysInTeam(), ", team_id"))
 }
 
 func (r *resource) writeIndexesOfLines(b *bytes.Buffer) {

@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -63,7 +64,7 @@ func (n name) Label() string { return capitalize(n.Words()) }
 func (n name) Exported() string {
 	var b strings.Builder
 	for word := range strings.FieldsSeq(n.Words()) {
-		b.WriteString(capitalize(word))
+		b.WriteString(cmp.Or(textIf(word == "ids", "IDs"), capitalize(word)))
 	}
 	return b.String()
 }

@@ -9,7 +9,7 @@ import (
 // notesOnFields tells the developer what some fields show to users, and what they need or cost.
 func (r *resource) notesOnFields(fields []*field) []string {
 	var notes []string
-	references := slices.DeleteFunc(slices.Clone(fields), func(f *field) bool { return !f.IsReference() })
+	references := slices.DeleteFunc(slices.Clone(fields), func(f *field) bool { return !f.HasChoices() })
 	for _, f := range references {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
@@ -62,7 +62,7 @@ func (r *resource) notesOnTablesWithoutKey(references []*field) []string {
 			remedy = "store the user's name"
 		}
 		parts := "lists"
-		if !slices.ContainsFunc(r.tablesOf(r.References()), func(listed target) bool { return listed.Table == t.Table }) {
+		if !slices.ContainsFunc(r.tablesOf(r.Chosen()), func(listed target) bool { return listed.Table == t.Table }) {
 			parts = "dialogs"
 		}
 		notes = append(notes,

@@ -67,7 +67,7 @@ func (r *resource) indexOfReference(typed name) int {
 	if i := slices.IndexFunc(r.Fields, func(f *field) bool { return f.IsReference() && (f.Name == typed || f.Column() == typed) }); i >= 0 {
 		return i
 	}
-	return slices.IndexFunc(r.Fields, func(f *field) bool { return f.Target.Table == typed })
+	return slices.IndexFunc(r.Fields, func(f *field) bool { return f.IsReference() && f.Target.Table == typed })
 }
 
 // avoidTitleOfParent chooses another title than a reference of --under, because all rows of a tab would have the same one.
@@ -75,7 +75,7 @@ func (r *resource) avoidTitleOfParent(under []name) {
 	isParent := func(f *field) bool {
 		return slices.ContainsFunc(under, func(typed name) bool { return r.indexOfReference(typed) == slices.Index(r.Fields, f) })
 	}
-	others := slices.DeleteFunc(r.Inputs(), func(f *field) bool { return isParent(f) || f.kind.name == "bool" })
+	others := slices.DeleteFunc(r.titleCandidates(), func(f *field) bool { return isParent(f) || f.kind.name == "bool" })
 	if isParent(r.Title()) && len(others) > 0 {
 		r.tables[string(r.Many)].change(string(others[0].Column()), func(c *column) { c.isTitle = true })
 	}

@@ -40,6 +40,7 @@ func (app *application) readTables(hasTeams bool) (migrations, error) {
 			return migrations{}, err
 		}
 		r.describeColumns()
+		r.markParents(definition.under)
 	}
 	for table, title := range app.titles {
 		m.tables[table].change(title, func(c *column) { c.isTitle = true })
@@ -62,7 +63,8 @@ func (r *resource) describeColumns() {
 
 // fits reports whether a column has the field's type, and refers to no other table than the field does.
 func (f *field) fits(c column) bool {
-	isOfType := strings.Fields(f.kind.sqlType)[0] == c.standardType() || f.kind.sqlType == "text" && c.isText()
+	sqlType, _, _ := strings.Cut(f.kind.sqlType, " ")
+	isOfType := sqlType == c.standardType() || f.kind.sqlType == "text" && c.isText()
 	return isOfType && (!f.IsReference() || c.refersTo == "" || c.refersTo == string(f.Target.Table))
 }
 
@@ -95,6 +97,9 @@ func (app *application) checkRecord(definition request, tables schema) error {
 func (f *field) differenceFrom(stored columns) string {
 	c, exists := stored.find(string(f.Column()))
 	switch {
+	case f.IsTags() && f.of.tables[string(f.LinkTable())] == nil:
+		return fmt.Sprintf("there is no table %s", f.LinkTable())
+	case !f.hasOwnColumn():
 	case stored == nil:
 		return fmt.Sprintf("there is no table %s", f.of.Many)
 	case !exists:

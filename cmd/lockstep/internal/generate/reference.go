@@ -12,10 +12,11 @@ import (
 
 // target is the table to which a field refers.
 type target struct {
-	Table name
-	Alias string // in the resource's SELECT
-	Scope *scope
-	label columns // as schema.label returns it
+	Table  name
+	Alias  string // in the resource's SELECT
+	Scope  *scope
+	label  columns // as schema.label returns it
+	parent *target // as schema.parentOf returns it
 
 	existing *existingTarget // takes the place of label if the resource's table exists
 }
@@ -27,10 +28,10 @@ func (f *field) resolve(tables schema) error {
 	if !exists {
 		names := slices.Sorted(maps.Keys(tables))
 		if meant := closest(string(t.Table), names); meant != "" {
-			return fmt.Errorf("no migration creates the table %q: generate it first, or write %s:references:%s", t.Table, f.Name, meant)
+			return fmt.Errorf("no migration creates the table %q: generate it first, or write %s:%s:%s", t.Table, f.Name, f.kind.name, meant)
 		}
-		return fmt.Errorf("no migration creates the table %q: generate it first, or write %s:references:TABLE with one of %s",
-			t.Table, f.Name, strings.Join(names, ", "))
+		return fmt.Errorf("no migration creates the table %q: generate it first, or write %s:%s:TABLE with one of %s",
+			t.Table, f.Name, f.kind.name, strings.Join(names, ", "))
 	}
 	id, _ := columns.find("id")
 	t.Scope = columns.scope()
@@ -43,14 +44,17 @@ func (f *field) resolve(tables schema) error {
 		return fmt.Errorf("the table %s needs a column id of the type text to be referred to", t.Table)
 	case t.label == nil || t.shown().isBool():
 		return fmt.Errorf("the table %s has no column by which users could choose a row: give it a column name", t.Table)
-	case (t.Table == f.of.Many || f.closesCircle()) && !f.IsOptional:
-		return fmt.Errorf("the first row would have nothing to refer to: write '%s:references:%s?'", f.fullName(), t.Table)
+	case (t.Table == f.of.Many && !f.IsTags() || f.closesCircle()) && !f.IsOptional:
+		return fmt.Errorf("the first row would have nothing to refer to: write '%s:%s:%s?'", f.fullName(), f.kind.name, t.Table)
 	case f.StaysInTeam() && !id.hasTeamKey:
 		return fmt.Errorf("a reference within a team needs a key that %s lacks: "+
 			`add a migration with "CREATE UNIQUE INDEX %[1]s_in_team ON %[1]s (team_id, id);"`, t.Table)
 	case t.IsOwned() && !f.of.IsOwned():
 		return fmt.Errorf("each row of %s is private to its owner, and shared %s would show it to others: "+
 			"leave out --shared and --admin, or generate %[1]s with one of them", t.Table, f.of.Root().Many)
+	}
+	if t.parent = tables.parentOf(*t); f.IsTags() {
+		return f.checkTags()
 	}
 	t.Alias = f.of.freeAlias(string(f.Name[:1]))
 	if f.IsAdded { // the owner or another branch may have given that letter to another table
@@ -62,7 +66,7 @@ func (f *field) resolve(tables schema) error {
 // closesCircle reports whether an added field refers to another table whose rows need one of the resource, as an invoice needs a customer.
 func (f *field) closesCircle() bool {
 	own := string(f.of.Root().Many)
-	return f.IsAdded && f.IsReference() && string(f.Target.Table) != own && f.of.tables.needs(string(f.Target.Table), own)
+	return f.IsAdded && f.HasChoices() && string(f.Target.Table) != own && f.of.tables.needs(string(f.Target.Table), own)
 }
 
 // needs reports whether a row of a table needs one of another, for a required field or for its label. visited are the tables that lead to it.
@@ -163,7 +167,7 @@ func (t target) Label(prefix string) string {
 		outer := cmp.Or(prefix, string(t.Table)+".")
 		condition := "id = " + outer + next.name + textIf(next.hasTeamKey, " AND team_id = "+outer+"team_id") +
 			textIf(next.refersToOwned, sameOwner("", outer))
-		return fmt.Sprintf("(SELECT %s FROM %s WHERE %s)", inner.Label(""), inner.Table, condition)
+		return fmt.Sprintf("(SELECT %s FROM %s WHERE %s)", inner.Label(""), string(inner.Table)+textIf(inner.Table == t.Table, " AS parent_row"), condition)
 	}
 	if _, isKnown := t.shown().kind(); isKnown || t.shown().isText() {
 		return prefix + t.shown().name
@@ -171,7 +175,7 @@ func (t target) Label(prefix string) string {
 	return "CAST(" + prefix + t.shown().name + " AS text)"
 }
 
-// reads returns the tables of the subqueries in Label.
+// reads returns the tables of the subqueries in Label, and in that of the parent.
 func (t target) reads() []string {
 	if t.existing != nil {
 		return t.existing.reads()
@@ -179,6 +183,9 @@ func (t target) reads() []string {
 	var tables []string
 	for _, c := range t.label[:len(t.label)-1] {
 		tables = append(tables, c.refersTo)
+	}
+	if t.parent != nil {
+		tables = append(tables, t.parent.reads()...)
 	}
 	return tables
 }

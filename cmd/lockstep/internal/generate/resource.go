@@ -44,7 +44,13 @@ func (r *resource) freeAlias(letter string) string {
 // References returns the fields that hold the id of a row.
 func (r *resource) References() []*field { return r.fieldsWhere((*field).IsReference) }
 
-// HasComboboxes reports whether the resource or its lines have a reference.
+// Chosen returns the references and the tags.
+func (r *resource) Chosen() []*field { return r.fieldsWhere((*field).HasChoices) }
+
+// Columns returns the fields that the resource's table stores.
+func (r *resource) Columns() []*field { return r.fieldsWhere((*field).hasOwnColumn) }
+
+// HasComboboxes reports whether the resource or its lines have a reference or tags.
 func (r *resource) HasComboboxes() bool { return len(r.allReferences()) > 0 }
 
 // Enums returns the fields that have a list of values.
@@ -52,8 +58,16 @@ func (r *resource) Enums() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.Values != nil })
 }
 
-// Filters returns the fields for which the list has tabs.
+// Filters returns the fields by which the list can be filtered.
 func (r *resource) Filters() []*field { return r.fieldsWhere((*field).IsFilter) }
+
+// Tabbed returns the filters that are tabs.
+func (r *resource) Tabbed() []*field { return r.fieldsWhere((*field).HasTabs) }
+
+// HasFilterChoices reports whether a filter offers the rows of another table.
+func (r *resource) HasFilterChoices() bool {
+	return slices.ContainsFunc(r.Filters(), (*field).HasChoices)
+}
 
 // Validated returns the fields for which decoding accepts more than the column should hold.
 func (r *resource) Validated() []*field {
@@ -63,8 +77,11 @@ func (r *resource) Validated() []*field {
 // Inputs returns the fields that the dialog has before its lines and files. Files come last, because the server does not read what
 // follows one that is far too large.
 func (r *resource) Inputs() []*field {
-	return r.fieldsWhere(func(f *field) bool { return !f.IsFile() })
+	return r.fieldsWhere(func(f *field) bool { return !f.IsFile() && !f.IsSum() })
 }
+
+// titleCandidates returns the fields that can name a row.
+func (r *resource) titleCandidates() []*field { return slices.DeleteFunc(r.Inputs(), (*field).IsTags) }
 
 // Controls returns the code for the Inputs. A title that joins two columns has none.
 func (r *resource) Controls() []string {
@@ -80,8 +97,8 @@ func (r *resource) Title() *field {
 		return r.title
 	}
 	label := r.tables.label(string(r.Many))
-	i := slices.IndexFunc(r.Inputs(), func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
-	return r.Inputs()[max(i, 0)]
+	i := slices.IndexFunc(r.titleCandidates(), func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
+	return r.titleCandidates()[max(i, 0)]
 }
 
 // Unlisted returns the fields that the page of a row shows, and that the list leaves out or, as its title, cuts short.

@@ -53,7 +53,12 @@ func (f *field) IsLeftEmpty() bool { return f.Target.Table == f.of.Many || f.clo
 
 // Typed returns the fields whose values users type.
 func (r *resource) Typed() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.kind.values == "" && !f.IsFile() })
+	return r.fieldsWhere(func(f *field) bool { return f.kind.values == "" && !f.IsFile() && !f.IsSum() })
+}
+
+// Filled returns the fields to which the test's form gives values.
+func (r *resource) Filled() []*field {
+	return r.fieldsWhere(func(f *field) bool { return !f.IsSum() })
 }
 
 // Searched returns the fields that hold texts to search for.
@@ -66,12 +71,14 @@ func (r *resource) Unique() []*field {
 
 // Foreign returns the fields that refer to another table.
 func (r *resource) Foreign() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Root().Many && !f.IsLeftEmpty() })
+	return r.fieldsWhere(func(f *field) bool { return f.HasChoices() && f.Target.Table != r.Root().Many && !f.IsLeftEmpty() })
 }
 
 // Stored returns the SQL that is true for a column after the test has filled in its field with the sample 31.
 func (f *field) Stored() string {
 	switch {
+	case f.IsTags():
+		return fmt.Sprintf("id %sIN (SELECT %s FROM %s)", textIf(f.IsLeftEmpty(), "NOT "), f.RowColumn(), f.LinkTable())
 	case f.IsLeftEmpty():
 		return string(f.Column()) + " IS NULL"
 	case f.IsReference(), f.IsFile():
@@ -82,7 +89,9 @@ func (f *field) Stored() string {
 
 // Private returns the fields that refer to another table whose rows are not all offered.
 func (r *resource) Private() []*field {
-	return r.fieldsWhere(func(f *field) bool { return (f.Target.Scope != nil || f.IsMember()) && !f.IsLeftEmpty() })
+	return r.fieldsWhere(func(f *field) bool {
+		return f.IsReference() && (f.Target.Scope != nil || f.IsMember()) && !f.IsLeftEmpty()
+	})
 }
 
 // Recursive returns the fields that refer to the resource's own table.
@@ -168,13 +177,17 @@ func (p parent) sample(c column) sample {
 	return sample{p.number, "'" + p.number + "'", p.number}
 }
 
-// Choice returns Go code for the label of ada's row among the Parents.
-func (t target) Choice() string {
-	s := adasParent.sample(t.shown())
-	if t.LabelType() == "string" {
-		return strconv.Quote(s.Typed)
+// Choice returns Go code for the label of ada's row among the Parents, as the field offers it.
+func (f *field) Choice() string {
+	t := f.Target
+	s, parent := adasParent.sample(t.shown()), ""
+	if t.parent != nil && f.of.tables.isNeeded(string(t.Table), t.parent.label[0]) {
+		parent = " (" + adasParent.sample(t.parent.shown()).Typed + ")"
 	}
-	return fmt.Sprintf("value.Title(%s(%s))", t.LabelType(), s.Go)
+	if f.ChoiceType() == "string" {
+		return strconv.Quote(s.Typed + parent)
+	}
+	return fmt.Sprintf("value.Title(%s(%s))", t.LabelType(), s.Go) + textIf(parent != "", "+"+strconv.Quote(parent))
 }
 
 // EditQuery returns what follows the address of the list to open the dialog of the row r01.

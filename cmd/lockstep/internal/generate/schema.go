@@ -35,6 +35,7 @@ type column struct {
 	isEnum     bool   // a record says so, or it has the index that an enum gets
 	isAdded    bool   // by --add, as a record says
 	isTitle    bool   // its field in the application's code has the fieldtag title
+	isParent   bool   // --under names its reference, as a record says
 	isTeam     bool   // it has the team of its row; markTeams sets it
 	hasTeamKey bool   // with team_id, it is a foreign key, or a unique key if it is the id
 	isDemanded bool   // a record says that its form requires a value

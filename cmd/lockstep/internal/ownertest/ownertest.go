@@ -180,7 +180,7 @@ func Age(t *testing.T, application, today, earlier string) {
 
 // Types has a field of each type, and what else --add takes. An application needs the resource services for them.
 var Types = strings.Fields(`string text email url int float money bool date datetime enum:low,high references:services file:image
-	string:unique int:unique date:unique references:users`)
+	string:unique int:unique date:unique references:users tags:services`)
 
 // Field returns the nth of several fields with a type.
 func Field(n int, typ string, isOptional bool) string {

@@ -47,7 +47,7 @@ type RelatedList struct {
 
 // RowPageParts is what the page of a row shows besides its facts.
 type RowPageParts struct {
-	Here      ui.Link // with the state of the list, and without a dialog
+	Here      ui.Link // with the state of the list and the Origin, and without a dialog
 	IsEditing bool
 	Tabs      []ui.Tab
 	List      templ.Component // of the current tab; nil if there is none
@@ -56,14 +56,15 @@ type RowPageParts struct {
 // RowPageOf reads the address of a page. The row is in a table, and its page is at a path.
 func RowPageOf(r *http.Request, table, path string) (RowPageParts, error) {
 	address := web.PageURL(r)
-	page := RowPageParts{Here: ui.Link(path), IsEditing: address.Query().Has(EditRowParameter)}
+	from := address.Query().Get(ui.FromParameter)
+	page := RowPageParts{Here: ui.Link(path).With(ui.FromParameter, from), IsEditing: address.Query().Has(EditRowParameter)}
 	for _, list := range relatedListsOf(r, table) {
 		isCurrent, refusal := address.Path == path+list.Path, list.May(r)
 		if isCurrent && refusal != nil {
 			return RowPageParts{}, refusal
 		}
 		if refusal == nil {
-			page.Tabs = append(page.Tabs, ui.Tab{Label: list.Label, Link: ui.Link(path + list.Path), IsCurrent: isCurrent})
+			page.Tabs = append(page.Tabs, ui.Tab{Label: list.Label, Link: ui.Link(path+list.Path).With(ui.FromParameter, from), IsCurrent: isCurrent})
 		}
 		if isCurrent {
 			page.Here = ui.Link(address.RequestURI()).With(EditRowParameter, "").With("new", "").With("edit", "").With(ui.DeletedParameter, "")
@@ -96,10 +97,16 @@ func OpenFirstTab(table string) func(http.Handler) http.Handler {
 	}
 }
 
-// BackToRowPage is the NextFor of a form that posts to the address of a row. The parameter back has the tab over which the form was open.
+// BackToRowPage is the NextFor of a form that posts to the address of a row. The parameter back has the page over which the form was open.
 func BackToRowPage(r *http.Request, _ any) string {
-	if back := r.URL.Query().Get("back"); strings.HasPrefix(back, r.URL.EscapedPath()+"/") {
+	back, row := r.URL.Query().Get("back"), r.URL.EscapedPath()
+	if strings.HasPrefix(back, row+"/") || strings.HasPrefix(back, row+"?") {
 		return back
 	}
-	return r.URL.EscapedPath()
+	return row
+}
+
+// BackToList returns the list from which the user came to the page in the parameter back, or else all, which is the plain list.
+func BackToList(r *http.Request, all string) string {
+	return string(ui.Link(r.URL.Query().Get("back")).Origin(ui.Link(all)))
 }

@@ -53,17 +53,17 @@ func counted(count int64, one, many string) string {
 
 // WithStored returns choices that also show the one which a stored row has, even if it is not offered, such as a member who has left.
 func WithStored(choices views.FirstChoices, id, label string) views.FirstChoices {
-	return storedChoices{choices, views.Choice{ID: id, Label: label}}
+	return storedChoices{choices, []views.Choice{{ID: id, Label: label}}}
 }
 
 type storedChoices struct {
 	views.FirstChoices
-	stored views.Choice
+	stored []views.Choice
 }
 
 func (c storedChoices) Label(ctx context.Context, id string) (string, error) {
-	if id == c.stored.ID {
-		return c.stored.Label, nil
+	if i := slices.IndexFunc(c.stored, hasID(id)); i >= 0 {
+		return c.stored[i].Label, nil
 	}
 	return c.FirstChoices.Label(ctx, id)
 }

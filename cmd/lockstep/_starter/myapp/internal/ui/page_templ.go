@@ -184,7 +184,7 @@ func DownloadButton(label string, file Link) templ.Component {
 	})
 }
 
-// Badge shows the value of an enum. Its position among all values chooses the color.
+// Badge shows the value of an enum. Its position among all values chooses the color. To name the colors, use Colors.
 func Badge(all []string, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/views"
 )
 
-// RowHeader is the PageHeader of one row's page. It leads back to the list of all rows.
+// RowHeader is the PageHeader of one row's page. It leads back to a list.
 func RowHeader(title, listLabel string, list Link) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -57,6 +57,8 @@ type Team struct {
 	Role string `db:"role"`
 
 	HasEarlierRole bool `db:"has_earlier_role"` // the role is older than addRole; only readTeam fills this field
+
+	Detail string `db:"-"` // tells the team from another one of the user with the same name; only listTeams fills this field
 }
 
 // teamAccess is in the context of all requests and open pages.

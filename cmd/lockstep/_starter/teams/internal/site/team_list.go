@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"database/sql"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -117,8 +118,46 @@ func listTeams(ctx context.Context, db table.Querier, viewer TeamViewer) (TeamOv
 	if err != nil {
 		return TeamOverview{}, err
 	}
+	if err := tellTeamsApart(ctx, db, joined); err != nil {
+		return TeamOverview{}, err
+	}
 	invited, err := listReceivedInvitations(ctx, db, viewer.Email)
 	return TeamOverview{Joined: joined, Invited: invited}, err
+}
+
+// tellTeamsApart gives teams of one name the address of their first owner as a Detail. If that is equal too, it adds their ids.
+func tellTeamsApart(ctx context.Context, db table.Querier, teams []Team) error {
+	const firstOwner = `
+		SELECT u.email FROM memberships m JOIN users u ON u.id = m.user_id
+		WHERE m.team_id = $1 AND m.role = $2 ORDER BY m.created, u.id LIMIT 1`
+	type owner struct {
+		Email string `db:"email"`
+	}
+	for _, i := range lookAlikeTeams(teams) {
+		owners, err := table.ReadAll[owner](ctx, db, firstOwner, teams[i].ID, teamRoleOwner)
+		if err != nil {
+			return err
+		}
+		if len(owners) > 0 {
+			teams[i].Detail = owners[0].Email
+		}
+	}
+	for _, i := range lookAlikeTeams(teams) {
+		teams[i].Detail = strings.TrimSpace(string(teams[i].ID) + " " + teams[i].Detail)
+	}
+	return nil
+}
+
+// lookAlikeTeams returns the positions of the teams whose name and Detail another one has too.
+func lookAlikeTeams(teams []Team) (positions []int) {
+	for i, team := range teams {
+		if slices.ContainsFunc(teams, func(other Team) bool {
+			return other.ID != team.ID && other.Detail == team.Detail && isSameTeamName(other.Name, team.Name)
+		}) {
+			positions = append(positions, i)
+		}
+	}
+	return positions
 }
 
 func insertTeam(r *http.Request, tx *sql.Tx, in TeamName) (TeamID, error) {

@@ -54,9 +54,10 @@ func checkTeamName(ctx context.Context, tx *sql.Tx, team TeamID, name string) er
 
 // isSameTeamName ignores case, and the typographic marks that a phone types in place of plain ones.
 func isSameTeamName(a, b string) bool {
-	plain := strings.NewReplacer("’", "'", "‘", "'", "“", `"`, "”", `"`, "„", `"`, "–", "-")
-	return strings.EqualFold(plain.Replace(value.Line(a)), plain.Replace(value.Line(b)))
+	return strings.EqualFold(plainTeamMarks.Replace(value.Line(a)), plainTeamMarks.Replace(value.Line(b)))
 }
+
+var plainTeamMarks = strings.NewReplacer("’", "'", "‘", "'", "“", `"`, "”", `"`, "„", `"`, "–", "-")
 
 // deleteTeam leaves the team's rows to the database, so each column team_id needs REFERENCES teams ON DELETE CASCADE.
 func (a *App) deleteTeam(r *http.Request, tx *sql.Tx, in TeamDeletion) error {

@@ -28,6 +28,12 @@ type shownRole struct {
 	Role string `json:"role"`
 }
 
+// switcherPlace is where the user is, for the links of the switcher.
+type switcherPlace struct {
+	Team    TeamID
+	Section string // as currentTeamSection returns it
+}
+
 func shownRoleOf(team Team) shownRole {
 	return shownRole{ID: team.ID, Team: team.ID, Role: team.Role}
 }
