@@ -1,7 +1,16 @@
 package table_test
 
 import (
+	"context"
+	"io"
+	"net/http"
 	"testing"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
+	"github.com/lockstep-go/lockstep/views"
 )
 
 // storedLines returns the lines of a bill like "a:tea:1", with "new" for a random id.
@@ -91,5 +100,43 @@ func TestAllLinesCanBeRemoved(t *testing.T) {
 		want(t, "after an edit", s.storedLines("m1"), "")
 		must(t, updateRow(s.database, s.bills, "m2", func(row *bill) { row.Lines = nil }))
 		want(t, "after an update", s.storedLines("m2"), "")
+	})
+}
+
+func TestComboboxesOfAllLinesShareTheirReads(t *testing.T) {
+	drafts := actors.Define("drafts", func() ticket { return ticket{} })
+	save := actors.Message[ticket, actors.None](drafts, "save")
+	save.Handle(func(*ticket, *actors.Turn[ticket], ticket) (actors.None, error) { return actors.None{}, nil })
+	serveForm := func(h *helpdesk, p *program) {
+		p.types = append(p.types, drafts)
+		p.routes = append(p.routes, func(s site, router table.Router) {
+			router.Handle("GET /teams/{team}/form/{id}", s.live.Page(func(r *http.Request) (templ.Component, error) {
+				row, err := h.tickets.For(r).Read(r.Context(), h, r.PathValue("id"))
+				return nest(frame("form"), nest(views.Form(save, "/"), h.comboboxesOf(row.Lines))), err
+			}))
+		})
+	}
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		h.insertNumbered(99, `INSERT INTO topics SELECT 't' || nn, 'acme', n, 'Topic ' || nn, FALSE FROM numbers`)
+		h.insertNumbered(99, `
+			INSERT INTO ticket_lines SELECT nn, 'acme', n, CASE WHEN n > 2 THEN 'leak' ELSE 'smell' END, n, 't' || (100 - n), 1, 1 FROM numbers
+			WHERE n <= 90`)
+		readsFor := func(id string, lines int) int64 {
+			before := h.choiceReads.Load()
+			want(t, "comboboxes with a label", len(h.ada.Load(acme+"/form/"+id).Find(`[role=combobox][value^="Topic"]`)), lines)
+			return h.choiceReads.Load() - before
+		}
+		want(t, "reads for many lines", readsFor("leak", 88), readsFor("smell", 2))
+	}, serveForm)
+}
+
+func (h *helpdesk) comboboxesOf(lines []ticketLine) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		for row, line := range views.Rows(ctx, "lines", lines) {
+			if err := views.Combobox(row.Name("topic_id"), "Topic", line.TopicID, h.toTopic.In("acme")).Render(ctx, w); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }

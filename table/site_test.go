@@ -213,27 +213,28 @@ func (p *program) addChoices(all map[string]*table.Choices[teamID]) {
 	for _, choices := range all {
 		p.types, p.rules = append(p.types, choices), append(p.rules, choices.Readers(p.ask))
 	}
-	labelsFor := func(ctx context.Context, r *http.Request) (string, error) {
-		offer := all[r.PathValue("name")].In(teamOf(r))
+	p.routes = append(p.routes, func(s site, router table.Router) {
+		router.Handle("GET /teams/{team}/choices/{name}", s.live.Page(func(r *http.Request) (templ.Component, error) {
+			return pageOfChoices(all[r.PathValue("name")].In(teamOf(r)), r), nil
+		}))
+	})
+}
+
+func pageOfChoices(offer views.Choices, r *http.Request) templ.Component {
+	labelsFor := func(ctx context.Context) (string, error) {
 		if id := r.FormValue("id"); id != "" {
 			return offer.Label(ctx, id)
 		}
 		found, err := offer.Search(ctx, r.FormValue("q"), 5)
-		var labels []string
-		for _, choice := range found {
-			labels = append(labels, choice.Label)
-		}
-		return strings.Join(labels, "|"), err
+		return joined(found, labelOf), err
 	}
-	p.routes = append(p.routes, func(s site, router table.Router) {
-		router.Handle("GET /teams/{team}/choices/{name}", s.live.Page(func(r *http.Request) (templ.Component, error) {
-			return nest(frame("choices"), templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-				labels, err := labelsFor(ctx, r)
-				return templ.Raw(`<p id="choices">`+html.EscapeString(labels)+`</p>`, err).Render(ctx, w)
-			})), nil
-		}))
-	})
+	return nest(frame("choices"), templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		labels, err := labelsFor(ctx)
+		return templ.Raw(`<p id="choices">`+html.EscapeString(labels)+`</p>`, err).Render(ctx, w)
+	}))
 }
+
+func labelOf(c views.Choice) string { return c.Label }
 
 func frame(title string) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {

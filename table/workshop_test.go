@@ -78,14 +78,18 @@ type logs struct {
 
 func withWorkshop(t *testing.T, test func(*testing.T, *workshop), options ...func(*workshop, *table.Def)) {
 	withShop(t, func(t *testing.T, s shop) {
-		schema, err := os.ReadFile("testdata/workshop.sql")
-		must(t, err)
-		s.addCategories()
-		s.exec(string(schema))
-		w := &workshop{site: site{shop: s}, roleLookups: new(atomic.Int64)}
+		w := createWorkshop(s)
 		w.site = s.serve(t, func(p *program) { w.define(p, options) })
 		test(t, w)
 	})
+}
+
+func createWorkshop(s shop) *workshop {
+	schema, err := os.ReadFile("testdata/workshop.sql")
+	must(s.t, err)
+	s.addCategories()
+	s.exec(string(schema))
+	return &workshop{site: site{shop: s}, roleLookups: new(atomic.Int64)}
 }
 
 func (w *workshop) roleOf(ctx context.Context, team teamID) (role string, err error) {

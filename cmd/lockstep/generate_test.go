@@ -37,6 +37,7 @@ var checkedResources = []string{
 	"--team stages deal:references 'previous:references:stages?' 'fee:references?' done:bool 'owner:references:users?'",
 	"--team --history tickets title:string:unique 'client:references?' 'assignee:references:users?' lines.deal:references lines.hours:int",
 	"--team --history --under ticket photos caption:string ticket:references 'image:file:image?'",
+	"--team prints photo:references 'helpers:tags:users?' lines.hours:float 'lines.rate:money?' 'cost:sum:lines.hours*rate'",
 	"--team --history callbacks ticket:references note:text parts.ticket:references parts.hours:int",
 	"--history --under parent folders name:string 'parent:references:folders?' scan:file:image,100kB marks.done:bool 'marks.see:references:folders?'",
 }
@@ -199,7 +200,7 @@ func randomResources(random *rand.Rand) []string {
 		maps ranges children queries keys responsibilities_of_editors files features strings views lists`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
-	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references file")
+	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references file tags")
 	count := 3
 	if full {
 		count = len(plurals)
@@ -216,18 +217,22 @@ func randomResources(random *rand.Rand) []string {
 		}
 		for j, n := range random.Perm(len(names))[:1+random.IntN(8)] {
 			name, typ := names[n], types[random.IntN(len(types))]
-			if j == 0 && typ == "file" { // a row needs a title
+			if j == 0 && (typ == "file" || typ == "tags") { // a row needs a title
 				typ = "string"
 			}
-			isOfLine := j > 0 && typ != "file" && name != "position" && len(plurals[p]) < 20 && random.IntN(3) == 0
+			isColumn := typ != "file" && typ != "tags"
+			isOfLine := j > 0 && isColumn && name != "position" && len(plurals[p]) < 20 && random.IntN(3) == 0
 			if isOfLine {
 				name = "parts." + name
 			}
-			hasLabel = hasLabel || typ != "bool" && typ != "file" && !isOfLine
-			if typ == "references" {
+			hasLabel = hasLabel || typ != "bool" && isColumn && !isOfLine
+			switch typ {
+			case "references":
 				typ += ":" + targets[random.IntN(len(targets))]
+			case "tags":
+				typ += ":users"
 			}
-			if !strings.HasPrefix(typ, "enum") && typ != "bool" && typ != "text" && typ != "file" && !isOfLine && random.IntN(4) == 0 {
+			if !strings.HasPrefix(typ, "enum") && typ != "bool" && typ != "text" && isColumn && !isOfLine && random.IntN(4) == 0 {
 				typ += ":unique"
 			}
 			line += fmt.Sprintf(" '%s:%s%s'", name, typ, []string{"", "?"}[random.IntN(2)])

@@ -30,6 +30,7 @@ type quote struct {
 	Quantity int         `json:"quantity"`
 	Remark   string      `json:"remark"`
 	Extras   []quoteLine `json:"extras"`
+	Guests   []string    `json:"guests" merge:"set"`
 	Price    int         `json:"price" form:"server"`
 }
 
@@ -108,6 +109,13 @@ func (regularBuyers) First(context.Context, int) ([]views.Choice, error) {
 	return []views.Choice{{ID: "1", Label: "Buyer 1"}, {ID: "2", Label: "Buyer 2"}}, nil
 }
 
+// manyBuyers offers as many as fit before the user types.
+type manyBuyers struct{ buyers }
+
+func (b manyBuyers) First(ctx context.Context, limit int) ([]views.Choice, error) {
+	return b.Search(ctx, "", limit)
+}
+
 // newestBuyer offers one buyer before the user types.
 type newestBuyer struct {
 	buyers
@@ -122,7 +130,7 @@ func quoteForm(stored quote, action string) templ.Component {
 	options := []views.FormOption{views.FormAttrs(templ.Attributes{"id": "quote"})}
 	var choices views.Choices = buyers{}
 	switch {
-	case action == "/first":
+	case action == "/first" || action == "/guests":
 		choices = regularBuyers{}
 	case action == "/newest":
 		choices = newestBuyer{id: strconv.Itoa(stored.Price)}
@@ -143,6 +151,9 @@ func quoteForm(stored quote, action string) templ.Component {
 		}
 		remark, _ := views.Entered(ctx, "remark", stored.Remark)
 		all := []any{views.Combobox("buyer", "Buyer", stored.Buyer, choices), views.FieldError("buyer")}
+		if action == "/guests" {
+			all = append(all, views.Picker("guests", "Guests", stored.Guests, manyBuyers{}))
+		}
 		if remark != "" {
 			all = append(all, `<p id="preview">`, templ.EscapeString(remark), `</p><p id="due">`, views.Time(quoteNoon, views.TimeRelative()), `</p>`)
 		}
@@ -158,6 +169,7 @@ func quoteForm(stored quote, action string) templ.Component {
 
 // quoteSite shows the form in a component at /live, and outside of one at /plain. At /search, only its combobox renders it again.
 // At /saving, it also saves while the user types. /first is /search with first choices. At /newest, an update of the price changes those.
+// /guests is /first with a picker.
 type quoteSite struct{ *fixture.Site }
 
 // quoteProbes lists the outcomes of submits in outcomes, and each text that the total has had in totals.
@@ -216,7 +228,7 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 	r := chi.NewRouter()
 	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
-	for _, path := range []string{"/live", "/plain", "/search", "/first", "/newest", "/saving", "/times"} {
+	for _, path := range []string{"/live", "/plain", "/search", "/first", "/newest", "/guests", "/saving", "/times"} {
 		r.Get(path, live.Page(page))
 		r.Post(path, web.Action(live, editQuote, web.To(theBook), web.Answer{Stay: true, Again: page}))
 	}

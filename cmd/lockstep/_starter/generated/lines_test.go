@@ -96,6 +96,16 @@ func addLine(page *webtest.Page, quantity string) *webtest.Form {
 	return form.Fill(line+"service_id", "tea").Fill(line+"quantity", quantity).Fill(line+"price", "1")
 }
 
+func TestTotalFollowsTheLinesWhileTheyAreTyped(t *testing.T) {
+	t.Parallel()
+	s, ada, _ := siteWithLines(t)
+	page := ada.Get(editOfFirstImprint)
+	sitetest.Want(t, "at first", page.Text("dialog .total b"), "$5.00")
+	page.Form("dialog form").Fill("lines.1.quantity", "10")
+	page.WaitText("dialog .total b", "$21.00")
+	sitetest.Want(t, "stored", s.storedLines("m01"), "a:tea:1 b:jam:2")
+}
+
 func TestAddedLineKeepsTheLinesOfAColleague(t *testing.T) {
 	t.Parallel()
 	s, ada, ben := siteWithLines(t)

@@ -32,6 +32,18 @@ func TestTeamIsReachedFromTheStartPageAndTheSwitcher(t *testing.T) {
 	sitetest.Want(t, "unknown section", ben.Load("/teams/beta?section=/../../ops").URL(), "/teams/beta/customers")
 }
 
+func TestSwitcherFollowsTheTeamsAndTellsThemApart(t *testing.T) {
+	t.Parallel()
+	s, _, ben := openTeamSite(t)
+	s.Join("ben", "beta", "owner")
+	page := ben.Get("/teams/acme/deals")
+	s.Exec(`UPDATE teams SET name = (SELECT name FROM teams WHERE id = 'acme') WHERE id = 'beta'`)
+	page.WaitText("#switch-to-beta small", "ben@example.com")
+	page.WaitText("#switch-to-acme small", "ada@example.com")
+	s.Exec(`DELETE FROM memberships WHERE team_id = 'beta'`)
+	page.WaitNone("#switch-to-beta")
+}
+
 func TestMenuHasTheItemsOfTheTeamFirstAndTheOthersUnderAHeading(t *testing.T) {
 	t.Parallel()
 	s := openSiteOn(t, newApp([]site.Feature{chat.Feature, deals.Feature, notes.Feature, clients.Feature}), "")

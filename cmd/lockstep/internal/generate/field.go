@@ -16,7 +16,7 @@ const uniqueWord = "unique"
 var (
 	enumValue = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN_ .+/-]{0,49}$`)
 	// uniqueEnd leaves enum:common:unique alone, because colons can separate values too.
-	uniqueEnd = regexp.MustCompile(`(?i)^(enum:.*,.*|references:.*|[^:]+): *` + uniqueWord + `$`)
+	uniqueEnd = regexp.MustCompile(`(?i)^(enum:.*,.*|references:.*|tags:.*|[^:]+): *` + uniqueWord + `$`)
 )
 
 // field is one argument such as price:money.

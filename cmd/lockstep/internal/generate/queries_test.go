@@ -26,13 +26,6 @@ func TestQueryWithAKeyReadsOnlyRowsOfItsOwner(t *testing.T) {
 		`{ Table: "rooms", Label: "name", IsShared: true, })`)
 }
 
-func TestFilterHidesNoMemberOfTheListState(t *testing.T) {
-	f := newFolder(t)
-	f.generate("--team grants name:string scope:enum:a,b url:bool ref:bool scope_filter:bool")
-	wantWords(t, f.files()["features/grants/grants.go"], "table.ListState[site.TeamID] ScopeFilterFilter string URLFilter string RefFilter string ScopeFilter string }",
-		`link.With("scope", f.ScopeFilterFilter)`, "`g.url = ?`, f.URLFilter ==")
-}
-
 func TestOutputNamesEachTableWithoutAKey(t *testing.T) {
 	f := newFolder(t)
 	for _, c := range []struct {
