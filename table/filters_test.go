@@ -75,6 +75,32 @@ func TestFilterOffersOnlyWhatTheViewersRowsHave(t *testing.T) {
 	}, serveFilters)
 }
 
+func TestOwnFilterCanHaveTheNamesOfTheState(t *testing.T) {
+	type period struct {
+		table.ListState[teamID]
+		From, Me, Filters string
+	}
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		r := h.requestBy("ada", "status=open&from=2027-01-01")
+		state := h.tickets.StateOf(r)
+		want(t, "address", state.URL(""), "?status=open")
+		export := h.download(h.ada, acme+"/period.csv?status=open&from=Leak")
+		want(t, "export", export, bom+"Subject,Topics\r\nNoise,\r\n")
+	}, func(h *helpdesk, p *program) {
+		list := table.NewList("period", h.tickets, func(f period) table.Query[ticket] {
+			q := h.tickets.List(f.ListState)
+			q.Where("t.subject > ?", f.From)
+			return q
+		})
+		p.types, p.rules = append(p.types, list), append(p.rules, list.Readers(p.ask))
+		p.routes = append(p.routes, func(s site, router table.Router) {
+			router.Handle("GET /teams/{team}/period.csv", list.Export(s.live, s.engine, func(r *http.Request) period {
+				return period{ListState: h.tickets.StateOf(r), From: r.FormValue("from")}
+			}))
+		})
+	})
+}
+
 func TestWrongFilterStopsTheProgram(t *testing.T) {
 	t.Parallel()
 	wantMistake[struct {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -104,15 +103,12 @@ func TestAllLinesCanBeRemoved(t *testing.T) {
 }
 
 func TestComboboxesOfAllLinesShareTheirReads(t *testing.T) {
-	drafts := actors.Define("drafts", func() ticket { return ticket{} })
-	save := actors.Message[ticket, actors.None](drafts, "save")
-	save.Handle(func(*ticket, *actors.Turn[ticket], ticket) (actors.None, error) { return actors.None{}, nil })
+	save := views.DefineForm[ticket]("save_ticket")
 	serveForm := func(h *helpdesk, p *program) {
-		p.types = append(p.types, drafts)
 		p.routes = append(p.routes, func(s site, router table.Router) {
 			router.Handle("GET /teams/{team}/form/{id}", s.live.Page(func(r *http.Request) (templ.Component, error) {
 				row, err := h.tickets.For(r).Read(r.Context(), h, r.PathValue("id"))
-				return nest(frame("form"), nest(views.Form(save, "/"), h.comboboxesOf(row.Lines))), err
+				return nest(frame("form"), nest(save.Form("/"), h.comboboxesOf(row.Lines))), err
 			}))
 		})
 	}

@@ -29,12 +29,12 @@ type ListState[S ~string] struct {
 	Sort   string // "price", "-price" for descending, or "" for the newest first
 	Page   int    // from 1
 
-	Filters string `json:",omitzero"` // the parameters of the filters, encoded as in an address
-	Me      string `json:",omitzero"` // the id of the user, if a filter has the value me
+	Filters string `json:"list.filters,omitzero"` // the parameters of the filters, encoded as in an address
+	Me      string `json:"list.me,omitzero"`      // the id of the user, if a filter has the value me
 
-	// From is the parameter from. If the list stands on the page of a row, that is the list from which the user came to the page. URL keeps
-	// it, and the live query ignores it. It is a visitor's text, so check it before you lead there.
-	From string `json:",omitzero"`
+	// From is the parameter from-list. If the list stands on the page of a row, that is the list from which the user came to the page. URL
+	// keeps it, and the live query ignores it. It is a visitor's text, so check it before you lead there.
+	From string `json:"list.from,omitzero"`
 }
 
 // StateOf returns the scope and the viewer of a request, with the parameters of its page's address. A parameter that it does not

@@ -28,6 +28,7 @@ func TestTagsAreStoredShownAndSearched(t *testing.T) {
 		want(t, "links", h.links("Door"), "gas water")
 		want(t, "labels", joined(readRow(h.database, h.tickets, id).Topics, labelOf), "Gas|Water, cold")
 		want(t, "found by a label", h.subjects("ada", "q=COLD"), "Door|Leak")
+		want(t, "by two labels and its subject", h.subjects("ada", "q=cold+gas+doo"), "Door")
 
 		must(t, h.setTopics("ada", id, "unused", "gas"))
 		waitForJSON(page, "Unused")
@@ -60,6 +61,13 @@ func TestHiddenTagIsKeptAndNotRevealed(t *testing.T) {
 		want(t, "his history", strings.Contains(historyOf(h.workshop, "ben", h.tickets, h.log, "leak", 1), "Debt"), false)
 		confirmCSV(chooseStored(uploadCSV(h.ben, ticketList, "Subject,Topics\nLeak,Unused"), "update:subject"))
 		want(t, "links after his import", h.links("Leak"), "debt unused")
+	})
+}
+
+func TestOwnExportIsEqualAlthoughItLacksAHiddenTag(t *testing.T) {
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		page := checkCSV(h.ben, ticketList, h.download(h.ben, ticketList+".csv"))
+		wantPart(t, "counts", page.Text("#import-counts"), "Equal: 1.")
 	})
 }
 

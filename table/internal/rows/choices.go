@@ -188,13 +188,17 @@ func (s *Source) inScope(scope string) statement.Query {
 	return q
 }
 
+// searched returns the SQL of the texts in which a search looks.
+func (s *Source) searched() []string {
+	if s.Parent == "" {
+		return []string{s.Label}
+	}
+	return []string{s.Label, s.Parent}
+}
+
 // searchStored lets the database search. It asks for exact matches apart, so that many "Black tea" do not hide "Tea".
 func (s *Source) searchStored(ctx context.Context, tx *sql.Tx, q statement.Query, lookup Lookup) ([]Choice, error) {
-	searched := []string{s.Label}
-	if s.Parent != "" {
-		searched = append(searched, s.Parent)
-	}
-	search.Where(&q, lookup.Text, searched...)
+	search.Where(&q, lookup.Text, s.searched()...)
 	found, err := s.read(ctx, tx, q, lookup.Limit)
 	if err != nil || len(found) <= 1 {
 		return found, err

@@ -136,14 +136,6 @@ func (c column) sql(alias string) string {
 	return alias + "." + statement.Quote(c.db)
 }
 
-// shownSQL is sql for a search and an order.
-func (c column) shownSQL(alias string) string {
-	if c.tags != nil {
-		return c.tags.labelsSQL
-	}
-	return c.sql(alias)
-}
-
 // in returns the column's field in the struct to which row points.
 func (c column) in(row any) reflect.Value {
 	return reflect.ValueOf(row).Elem().FieldByIndex(c.field.Index)

@@ -35,7 +35,7 @@ var (
 )
 
 // stateParameters are those that the address of each list has.
-var stateParameters = []string{"q", "sort", "page", FromParameter}
+var stateParameters = []string{"q", "sort", "page"}
 
 // filter is one parameter of an address.
 type filter struct {
@@ -181,16 +181,20 @@ func (r *Rows) OfferToFilter(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]
 // whereUsed keeps the rows of a source to which a column of these rows refers.
 func (r *Rows) whereUsed(q *statement.Query, c column, source *Source) {
 	const alias = "listed"
-	from, cell := "FROM "+statement.Quote(r.def.Name)+" AS "+alias, c.sql(alias)
-	if f := c.tags; f != nil { // its links follow the rule of their rows
+	from, cell, inScope := "FROM "+statement.Quote(r.def.Name)+" AS "+alias, c.sql(alias), "TRUE"
+	isNarrowed := r.sight.Narrows(r.def.Name)
+	if f := c.tags; f != nil && isNarrowed { // with CROSS, SQLite begins at the viewer's rows
+		from += " CROSS JOIN " + statement.Quote(f.Name) + " AS link"
+		cell, inScope = f.tagColumn(), f.rowColumn()+" = "+r.id.sql(alias)
+	} else if f != nil {
 		from, cell = "FROM "+statement.Quote(f.Name)+" AS "+alias, alias+"."+statement.Quote(f.TagColumn)
 	}
-	key, inScope := statement.Quote(source.Table)+"."+statement.Quote(source.keyColumn()), "TRUE"
+	key := statement.Quote(source.Table) + "." + statement.Quote(source.keyColumn())
 	if r.scopeColumn != "" {
-		inScope = q.Bind(alias+"."+statement.Quote(r.scopeColumn)+" = ?", r.scope)
+		inScope += q.Bind(" AND "+alias+"."+statement.Quote(r.scopeColumn)+" = ?", r.scope)
 	}
-	// A shared table can be far larger than the rows of one scope, and the column of an existing table may have no index.
-	if r.scopeColumn != "" && source.InScope == "" || r.isExisting() {
+	// The choices can be far more than a viewer's own rows, or than those of one scope. The column of an existing table may have no index.
+	if isNarrowed || r.scopeColumn != "" && source.InScope == "" || r.isExisting() {
 		q.Where(key + " IN (SELECT " + cell + " " + from + " WHERE " + inScope + ")")
 	} else {
 		q.Where("EXISTS (SELECT 1 " + from + " WHERE " + cell + " = " + key + " AND " + inScope + ")")

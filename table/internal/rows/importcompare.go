@@ -69,10 +69,14 @@ func (im *Importer) HasStored(ctx context.Context, db statement.Querier) (bool, 
 	return statement.Value[bool](ctx, db, q)
 }
 
-// EachStored calls visit for each row that the user sees. It reads only the written columns.
+// EachStored calls visit for each row that the user sees. It reads only the written columns, and the tags that the user sees.
 func (im *Importer) EachStored(ctx context.Context, db statement.Querier, visit func(id string, row ImportedRow)) error {
 	r := im.rows
 	columns := append(slices.Clip(r.written), r.id)
+	hiding := slices.DeleteFunc(slices.Clone(r.tags), func(f *tagsField) bool { return !r.sight.Narrows(f.source.Table) })
+	for _, f := range hiding {
+		columns = append(columns, f.labels)
+	}
 	selected := make([]string, len(columns))
 	for i, c := range columns {
 		selected[i] = c.sql(r.def.Alias)
@@ -82,6 +86,9 @@ func (im *Importer) EachStored(ctx context.Context, db statement.Querier, visit 
 	return q.Each(ctx, db, "", func(result *sql.Rows) error {
 		row := r.newRow()
 		err := scan(result, columns, row)
+		for _, f := range hiding {
+			f.setIDs(row, without(f.idsIn(row), f.hiddenIn(row)))
+		}
 		visit(r.idOf(row), ImportedRow{row: row})
 		return err
 	})

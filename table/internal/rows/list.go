@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/url"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -29,7 +30,7 @@ const (
 )
 
 // FromParameter is that of State.From.
-const FromParameter = "from"
+const FromParameter = "from-list"
 
 // State is what the addresses of all lists have.
 type State struct {
@@ -86,11 +87,16 @@ func (r *Rows) List(state State) *Query {
 
 // addSearch adds the conditions of which a found row meets one. An amount or a date is not stored as the list shows it, so a row also
 // matches if the whole search is such a value of it.
-func (t *Table) addSearch(either *statement.Query, text string, searched []column) {
+func (r *Rows) addSearch(either *statement.Query, text string, searched []column) {
 	var readable []string
+	var tags []*tagsField
 	for _, c := range searched {
-		cell := c.shownSQL(t.def.Alias)
-		if stored := t.locale.Stored(text, c.valueType()); stored != "" {
+		if c.tags != nil {
+			tags = append(tags, c.tags)
+			continue
+		}
+		cell := c.sql(r.def.Alias)
+		if stored := r.locale.Stored(text, c.valueType()); stored != "" {
 			// SQLite writes the float 12 as 12.0, and a time has more parts than the search.
 			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", cell), stored, stored+".0", stored+"%:%")
 		}
@@ -99,7 +105,23 @@ func (t *Table) addSearch(either *statement.Query, text string, searched []colum
 			readable = append(readable, cell)
 		}
 	}
-	search.Where(either, text, readable...)
+	if len(tags) == 0 {
+		search.Where(either, text, readable...)
+		return
+	}
+	// Each word can be in another tag. Joining the labels of each row would take far longer than asking for each word.
+	var all []string
+	for term := range slices.Chunk(search.TermsOf(text), 1) {
+		var places []string
+		if len(readable) > 0 {
+			places = append(places, term.FoundIn(either, readable...))
+		}
+		for _, f := range tags {
+			places = append(places, r.hasTagWith(either, f, term))
+		}
+		all = append(all, "("+strings.Join(places, " OR ")+")")
+	}
+	either.Where(strings.Join(all, " AND "))
 }
 
 // Position is table.Position.

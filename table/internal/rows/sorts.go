@@ -52,8 +52,10 @@ func (c column) order(def Def) string {
 		return own
 	case len(def.Enums[c.name]) > 0:
 		return enumOrder(c.sql(def.Alias), def.Enums[c.name])
-	case c.isText || c.tags != nil:
-		return textOrder(c.shownSQL(def.Alias))
+	case c.tags != nil:
+		return textOrder(c.tags.labelsSQL)
+	case c.isText:
+		return textOrder(c.sql(def.Alias))
 	}
 	return c.sql(def.Alias)
 }

@@ -13,13 +13,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/table/internal/search"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // A subquery returns all tags of a row as one text, with these separators of ASCII.
 const (
-	betweenTags = " \x1e " // the spaces keep a search from finding a word across two labels
+	betweenTags = "\x1e"
 	afterTagID  = "\x1f"
 )
 
@@ -34,7 +35,7 @@ type tagsField struct {
 	source      *Source
 	ids, labels column
 	idsSQL      string
-	labelsSQL   string // without the ids, for a search and an order
+	labelsSQL   string // without the ids, for an order
 }
 
 // findTags adds the two columns of each entry of Def.Tags.
@@ -92,10 +93,25 @@ func (f *tagsField) selectLabels(t *Table, before string) string {
 		before, s.labelWithParent(), betweenTags, s.order(), key, statement.Quote(s.Table), condition)
 }
 
-// sameScope returns the condition that a row of a subquery has the scope of the table's row. The concatenation keeps the databases from
-// using an index on the scope, which would read all of its rows.
+// sameScope returns the condition that a row of a subquery has the scope of the table's row.
 func (t *Table) sameScope(alias string) string {
-	return fmt.Sprintf("%s.%s || '' = %s.%[2]s", alias, statement.Quote(t.scopeColumn), t.def.Alias)
+	return t.hasScope(alias, t.def.Alias+"."+statement.Quote(t.scopeColumn))
+}
+
+// hasScope compares the scope of a row with some SQL. The CASE keeps the databases from beginning with all rows of that scope.
+func (t *Table) hasScope(alias, scope string) string {
+	return fmt.Sprintf("CASE WHEN %s.%s = %s THEN TRUE ELSE FALSE END", alias, statement.Quote(t.scopeColumn), scope)
+}
+
+// hasTagWith returns the condition that the label of one of a row's tags has some terms, and adds its values to q.
+func (r *Rows) hasTagWith(q *statement.Query, f *tagsField, terms search.Terms) string {
+	s := f.source
+	condition := statement.Quote(s.keyColumn()) + " = " + f.tagColumn()
+	if s.ScopeColumn != "" && r.scopeColumn != "" {
+		condition += " AND " + q.Bind(r.hasScope(statement.Quote(s.Table), "?"), r.scope)
+	}
+	return fmt.Sprintf("EXISTS (SELECT 1 %s AND EXISTS (SELECT 1 FROM %s WHERE %s AND %s))",
+		f.linksOf(r.Table), statement.Quote(s.Table), condition, terms.FoundIn(q, s.searched()...))
 }
 
 // hasTagIDs reports whether the column has the ids of tags.

@@ -7,6 +7,7 @@ import (
 	"database/sql/driver"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -29,21 +30,40 @@ const (
 // runs in the query, so it also finds the rows that other programs write. It reads rows until it has found enough, so a rare word reads
 // all rows.
 func Where(q *statement.Query, text string, columns ...string) {
-	terms := termsOf(text)
-	if len(terms) == 0 || len(columns) == 0 {
-		return
+	if terms := TermsOf(text); len(terms) > 0 && len(columns) > 0 {
+		q.Where(terms.FoundIn(q, columns...))
 	}
+}
+
+// Terms are the simplified words and phrases of a search.
+type Terms []string
+
+// FoundIn returns the condition of Where, and adds its values to q.
+func (terms Terms) FoundIn(q *statement.Query, columns ...string) string {
+	if !statement.Mentions(strings.Join(columns, " "), "select") {
+		return terms.callFinds(q, columns)
+	}
+	// PostgreSQL inlines no function whose argument has a subquery, and would run that again for the hint. The limit keeps them outside.
+	var selected, names []string
+	for i, column := range columns {
+		name := "searched_" + strconv.Itoa(i)
+		selected, names = append(selected, column+" AS "+name), append(names, name)
+	}
+	return "(SELECT " + terms.callFinds(q, names) + " FROM (SELECT " + strings.Join(selected, ", ") + " LIMIT 1) AS searched)"
+}
+
+func (terms Terms) callFinds(q *statement.Query, columns []string) string {
 	lines := strings.Join(terms, "\n")
 	words := strings.Fields(lines)
 	isASCII := "search_is_ascii(CAST(" + strings.Join(columns, " AS text)) AND search_is_ascii(CAST(") + " AS text))"
 	array := hint("CAST(? AS text[])")
 	arguments := []string{joinTexts(columns[:1]), joinTexts(columns[1:]), "?", hint(isASCII), array, array, array}
-	q.Where("search_finds("+strings.Join(arguments, ", ")+")", lines, arrayOf(terms, patternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
+	return q.Bind("search_finds("+strings.Join(arguments, ", ")+")", lines, arrayOf(terms, patternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
 }
 
 // IsEmpty reports whether a text has nothing to search for.
 func IsEmpty(text string) bool {
-	return len(termsOf(text)) == 0
+	return len(TermsOf(text)) == 0
 }
 
 // joinTexts returns SQL for the texts of the columns with spaces between them.
@@ -67,7 +87,7 @@ func hint(expression string) string {
 // search_form(text) LIKE pattern ESCAPE '\', which a text index can serve.
 func Patterns(search string) []string {
 	var patterns []string
-	for _, term := range termsOf(search) {
+	for _, term := range TermsOf(search) {
 		patterns = append(patterns, patternOf(term))
 	}
 	return patterns
@@ -75,7 +95,7 @@ func Patterns(search string) []string {
 
 // Matcher returns a function that reports whether Where would find a text.
 func Matcher(search string) func(text string) bool {
-	terms := termsOf(search)
+	terms := TermsOf(search)
 	return func(text string) bool { return containsAll(Simplify(text), terms) }
 }
 
@@ -91,8 +111,8 @@ var (
 	numberSign = regexp.MustCompile(`^#(\d{3,})$`)
 )
 
-// termsOf returns the simplified words and phrases of a search. Punctuation counts only within them, or if the search has nothing else.
-func termsOf(search string) []string {
+// TermsOf returns the terms of a search. Punctuation counts only within them, or if the search has nothing else.
+func TermsOf(search string) Terms {
 	words := strings.Fields(Simplify(strings.ReplaceAll(search, "\x00", "")))
 	words = words[:min(len(words), maxWords)]
 	var terms []string
