@@ -2,22 +2,55 @@
 
 import { isChangedSince } from "../fields/snapshot.js";
 import { adoptHooks } from "../forms/adopt.js";
+import { rerenderTyped } from "../forms/rerender_queue.js";
 import { all, dom } from "../page/dom.js";
+import { translate } from "../page/translate.js";
 
 const PICKER = "[data-ls-picker]";
+const SEARCH = `${PICKER} [type=search]`;
 
-/** Enter checks the record that the text names, and does not submit the form without it. @param {KeyboardEvent} event */
+/** Reports whether the boxes are the results for the text that a search field has now. @param {HTMLInputElement} search */
+const isAnswered = (search) =>
+	search.closest(PICKER).querySelector("[data-ls-results]")?.getAttribute("data-ls-results") === search.value;
+
+/**
+ * A search waits if the user has pressed Enter before its results have arrived. It is invalid meanwhile, so that the form is not sent
+ * without the record.
+ * @param {HTMLInputElement} search
+ * @param {boolean} waits
+ */
+function setWaiting(search, waits) {
+	search.setCustomValidity(waits ? translate("Choose an entry from the list, or clear the field.") : "");
+}
+
+/** Checks the record that the text names. @param {HTMLInputElement} search */
+function checkMatch(search) {
+	setWaiting(search, false);
+	const match = search.closest(PICKER).querySelector("[data-ls-match]");
+	if (!(match instanceof HTMLInputElement)) return;
+	if (!match.checked) match.click();
+	if (document.activeElement === search) search.select(); // the next text replaces it
+}
+
+/** @param {KeyboardEvent} event */
 function onKeyDown(event) {
 	const search = event.target;
 	if (event.key !== "Enter" || event.isComposing || !(search instanceof HTMLInputElement)) return;
-	const picker = search.type === "search" && search.closest(PICKER);
-	if (!picker) return;
-	event.preventDefault();
-	const isAnswered = picker.querySelector("[data-ls-results]")?.getAttribute("data-ls-results") === search.value;
-	const match = picker.querySelector("[data-ls-match]");
-	if (!isAnswered || !(match instanceof HTMLInputElement)) return;
-	if (!match.checked) match.click();
-	search.select(); // the next text replaces it
+	if (!search.matches(SEARCH) || !search.form) return;
+	event.preventDefault(); // Enter submits no form
+	if (isAnswered(search)) return checkMatch(search);
+	setWaiting(search, true);
+	rerenderTyped(search.form, search.name);
+}
+
+/** @param {Event} event */
+function onInput({ target }) {
+	if (target instanceof HTMLInputElement && target.matches(SEARCH)) setWaiting(target, false);
+}
+
+function endWaits() {
+	for (const search of /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll(SEARCH)))
+		if (search.validity.customError && isAnswered(search)) checkMatch(search);
 }
 
 /**
@@ -38,5 +71,6 @@ function keepBoxes(form, fresh, sent) {
 /** Starts the page's pickers, including later ones. Called once. */
 export function watchPickers() {
 	addEventListener("keydown", onKeyDown);
-	adoptHooks.push(keepBoxes);
+	addEventListener("input", onInput, true);
+	adoptHooks.push(keepBoxes, () => queueMicrotask(endWaits));
 }

@@ -67,3 +67,20 @@ func TestTwoUsersOfAPickerHaveNoConflict(t *testing.T) {
 		p.WaitFor(checkedBoxes + ` === "2,40,60"`)
 	})
 }
+
+func TestPickerRemembersAnEnterBeforeItsResults(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/guests")
+		rendered, release := s.holdRendering()
+		pasteOver(p, guestSearch, "4711")
+		p.Keys("\r")
+		rendered()
+		p.Click("#save")
+		fixture.WantJS(t, p, `document.activeElement.type + (quote.ariaBusy ?? "") + outcomes`, "search")
+		release()
+		p.WaitFor(checkedBoxes + ` === "4711"`)
+		p.Click("#save")
+		fixture.WantOutcomes(t, p, "accepted")
+		s.wantGuests("4711")
+	})
+}
