@@ -2,21 +2,10 @@ package main
 
 import (
 	"net/url"
-	"strings"
 	"testing"
-
-	"github.com/lockstep-go/lockstep/web/webtest"
 
 	"example.com/myapp/internal/sitetest"
 )
-
-func textsOf(page *webtest.Page, css string) string {
-	var texts []string
-	for _, element := range page.Find(css) {
-		texts = append(texts, element.Text())
-	}
-	return strings.Join(texts, "|")
-}
 
 func TestListIsFilteredAndSearchedByAReference(t *testing.T) {
 	t.Parallel()
@@ -25,9 +14,9 @@ func TestListIsFilteredAndSearchedByAReference(t *testing.T) {
 	sitetest.Want(t, "search", textsOf(ada.Load(allImprints+"?q=forge"), "tbody th"), "Week 31")
 	page := ada.Load(allImprints + "?composer_id=mill&due-from=2027-01-02")
 	sitetest.Want(t, "rows", textsOf(page, "tbody th"), "Week 7")
-	sitetest.Want(t, "options", textsOf(page, "#filter-composer_id option"), "All|Forge|Mill")
+	sitetest.Want(t, "options", textsOf(page, "#filter-composer_id option"), "All, Forge, Mill")
 	sitetest.Want(t, "chosen", page.Text("#filter-composer_id [selected]"), "Mill")
-	sitetest.Want(t, "another team's", ada.Load(allImprints+"?composer_id=spy").Text("#filter-composer_id [selected]"), "Unknown")
+	sitetest.Want(t, "another team's", ada.Load(allImprints+"?composer_id=spy").Text("#filter-composer_id [selected]"), "Not in this list")
 }
 
 func TestPageOfARowLeadsBackToItsList(t *testing.T) {
@@ -45,7 +34,7 @@ func TestPageOfARowLeadsBackToItsList(t *testing.T) {
 		sitetest.Want(t, "after Delete", page.URL(), list)
 	}
 	for _, from := range []string{"https://other.example/teams/acme/imprints", "//other.example/imprints", "/teams/beta/imprints", "/teams/acme/../imprints"} {
-		page := ada.Load(allImprints + "/m10?from=" + url.QueryEscape(from))
+		page := ada.Load(allImprints + "/m10?from-list=" + url.QueryEscape(from))
 		sitetest.Want(t, "the link for "+from, page.Find("main a")[0].Attr("href"), allImprints)
 	}
 }

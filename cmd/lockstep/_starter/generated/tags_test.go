@@ -23,5 +23,5 @@ func TestTagsOfTwoUsersBothStay(t *testing.T) {
 	hers.Press("Save")
 	his.Press("Save")
 	list.Wait(`#imprint-m01 [data-label=Tags]:contains("Tag 29")`)
-	sitetest.Want(t, "labels", textsOf(list, "tbody [data-label=Tags] .badge"), "Tag 01|Tag 28|Tag 29")
+	sitetest.Want(t, "labels", textsOf(list, "tbody [data-label=Tags] li"), "Tag 01, Tag 28, Tag 29")
 }

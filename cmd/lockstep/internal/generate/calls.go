@@ -187,10 +187,10 @@ func (f *field) choices() string {
 	}
 	choices := f.Variable() + ".In(" + scope + ")"
 	if f.IsMember() && !f.IsTags() { // the row can have a member who has left
-		return fmt.Sprintf("ui.WithStored(%s, row.%s, %s)", choices, f.Column().Exported(), f.Text())
+		return fmt.Sprintf("ui.WithStored(%s, row.%s, %s)", choices, f.goName(), f.Text())
 	}
 	if f.mayBeHidden() {
-		return fmt.Sprintf("ui.OrHidden(%s, row.%s)", choices, f.Column().Exported())
+		return fmt.Sprintf("ui.OrHidden(%s, row.%s)", choices, f.goName())
 	}
 	return choices
 }

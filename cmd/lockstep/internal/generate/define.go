@@ -279,5 +279,5 @@ func (r *resource) members() []string {
 }
 
 func (f *field) members() []string {
-	return []string{f.Name.Exported(), cmp.Or(f.editName(), f.Column()).Exported()}
+	return []string{f.Name.Exported(), cmp.Or(f.editName().Exported(), f.goName())}
 }

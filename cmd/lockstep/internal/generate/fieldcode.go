@@ -25,7 +25,7 @@ func (f *field) expand(piece string) string {
 		case "column": // category_id
 			return string(f.Column())
 		case "Field": // CategoryID
-			return f.Column().Exported()
+			return f.goName()
 		case "target": // categories
 			return string(f.Target.Table)
 		case "values": // categoryChoices

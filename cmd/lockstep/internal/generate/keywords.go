@@ -23,6 +23,6 @@ var reservedPrefixes = []string{"sqlite_", "pg_", "lockstep_", "goose_"}
 var standardColumns = []string{"id", "owner", "created"}
 
 // listParameters are the names that the address of each list uses.
-var listParameters = []string{"q", "sort", "page", "from", "new", "edit"}
+var listParameters = []string{"q", "sort", "page", "new", "edit"}
 
 func isKeyword(word string) bool { return slices.Contains(sqlKeywords, word) }

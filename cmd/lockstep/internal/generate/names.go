@@ -1,7 +1,6 @@
 package generate
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -64,7 +63,7 @@ func (n name) Label() string { return capitalize(n.Words()) }
 func (n name) Exported() string {
 	var b strings.Builder
 	for word := range strings.FieldsSeq(n.Words()) {
-		b.WriteString(cmp.Or(textIf(word == "ids", "IDs"), capitalize(word)))
+		b.WriteString(capitalize(word))
 	}
 	return b.String()
 }

@@ -26,6 +26,10 @@ func (f *field) resolve(tables schema) error {
 	t := &f.Target
 	columns, exists := tables[string(t.Table)]
 	if !exists {
+		if f.IsTags() {
+			return fmt.Errorf(`tags are the rows of a table, and no migration creates %q: first run "generate %s%[1]s name:string:unique", `+
+				"or write %[3]s:tags:TABLE", t.Table, textIf(f.of.IsTeam, "--team ")+textIf(f.of.Scope() == nil, "--shared "), f.Name)
+		}
 		names := slices.Sorted(maps.Keys(tables))
 		if meant := closest(string(t.Table), names); meant != "" {
 			return fmt.Errorf("no migration creates the table %q: generate it first, or write %s:%s:%s", t.Table, f.Name, f.kind.name, meant)

@@ -56,7 +56,7 @@ func (f *field) resolveFormula() error {
 		all := f.of.allFields()
 		i := slices.IndexFunc(all, func(other *field) bool { return other.of.Slice == f.formula.slice && other.Name == factor })
 		if i < 0 || !slices.Contains([]string{"int", "float", "money"}, all[i].kind.name) {
-			return fmt.Errorf("%s has no field %s.%s of the type int, float or money", f.of.Many, f.formula.slice, factor)
+			return fmt.Errorf("a sum adds up the row's own lines, and %s has no field %s.%s of the type int, float or money", f.of.Many, f.formula.slice, factor)
 		}
 		if all[i].kind.name == "money" && slices.Contains(types, "money") {
 			return fmt.Errorf("an amount times an amount is no amount: give %s.%s the type int or float", f.formula.slice, factor)

@@ -17,7 +17,18 @@ func (f *field) IsTags() bool { return f.kind.name == tagsKind }
 // Tags returns the fields of the type tags.
 func (r *resource) Tags() []*field { return r.fieldsWhere((*field).IsTags) }
 
+// goName returns the name in Go of the field that a form sends: CustomerID, or TagIDs.
+func (f *field) goName() string {
+	if f.IsTags() {
+		return f.Name.singular().Exported() + "IDs"
+	}
+	return f.Column().Exported()
+}
+
 func (f *field) parseTags(typed string) (err error) {
+	if strings.Contains(typed, ",") {
+		return fmt.Errorf("users add tags as rows of a table: generate one with the field name:string:unique, and write %s:tags:TABLE", f.Name)
+	}
 	f.Target.Table, err = parseName(cmp.Or(typed, string(f.Name)))
 	return err
 }
@@ -45,7 +56,7 @@ func (f *field) checkTags() error {
 }
 
 func (f *field) tagsDeclaration() string {
-	return declare(f.Column(), "[]string", "-", fmt.Sprintf(`fieldtag:"filter" merge:"set" label:%q`, f.Label())) + "\n" +
+	return fmt.Sprintf("%s []string `json:%q db:\"-\" fieldtag:\"filter\" merge:\"set\" label:%q`\n", f.goName(), f.Column(), f.Label()) +
 		declare(f.Name, "[]views.Choice", "-", f.shownTags()+` form:"server"`)
 }
 

@@ -8,7 +8,8 @@ func TestMistakeWithTagsOrASumIsNamed(t *testing.T) {
 	f.generate("--shared fees amount:money")
 	const lines = " lines.item:string lines.hours:int lines.price:money"
 	for line, want := range map[string]string{
-		"bills name:string labels:tags":                     "labels",
+		"bills name:string labels:tags":                     "generate labels name:string:unique",
+		"bills name:string tags:tags:red,green":             "as rows of a table",
 		"bills name:string bills:tags":                      "tags must be the rows of another table",
 		"bills name:string fees:tags":                       "give fees another title",
 		"bills name:string tags:tags:tags:unique":           "cannot be unique",

@@ -28,7 +28,7 @@ func optionsOf(ctx context.Context, choices views.FirstChoices, search, chosen s
 	}
 	label, err := choices.Label(ctx, chosen)
 	if label == "" { // no row has it any more, or the viewer cannot see it
-		label = "Unknown"
+		label = "Not in this list"
 	}
 	return append([]views.Choice{{ID: chosen, Label: label}}, options...), hasMore, err
 }

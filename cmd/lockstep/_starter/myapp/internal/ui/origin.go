@@ -10,7 +10,7 @@ import (
 )
 
 // FromParameter has that list. A table.ListState keeps it in the links of the lists on the page.
-const FromParameter = "from"
+const FromParameter = "from-list"
 
 // maxOrigin keeps an address short while the user goes from page to page. It is in bytes.
 const maxOrigin = 1000
