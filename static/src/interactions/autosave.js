@@ -27,7 +27,7 @@ import { observers } from "../submits/submission.js";
 import { resendAutomatic, submitNow } from "../submits/submit.js";
 import { focusNear } from "../updates/focus.js";
 import { keepers } from "../updates/keepers.js";
-import { isCombobox, isEmptiedForSearch } from "./combobox.js";
+import { isSearchField, isEmptiedForSearch } from "./combobox.js";
 import { clearStatus, SavingStatus } from "./autosave_status.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
@@ -152,7 +152,7 @@ class Autosave {
 		this.#takeEntries();
 		const { form } = this;
 		const isWrong = (/** @type {HTMLInputElement} */ field) =>
-			field.willValidate && !field.validity.valid && (!dom(form).noValidate || isCombobox(field));
+			field.willValidate && !field.validity.valid && (!dom(form).noValidate || isSearchField(field));
 		const wrong = allFieldsOf(form).find((field) => isWrong(field) || isEmptiedForSearch(field));
 		this.#searching = wrong && !isWrong(wrong) ? wrong : undefined;
 		if (wrong || outdated.has(form) || changeAlertIn(form)) {

@@ -13,6 +13,7 @@ import { hidePopup, showPopup } from "./popup.js";
 /** @typedef {{value: string, text: string}} Choice */
 
 const COMBOBOX = "lockstep-combobox";
+const SEARCH_FIELD = `${COMBOBOX} [data-ls-text] input, [data-ls-picker] [type=search]`;
 
 let count = 0; // for ids
 
@@ -306,8 +307,8 @@ class ComboboxElement extends HTMLElement {
 	}
 }
 
-/** Reports whether a field is the text field of a combobox. @param {Element} field */
-export const isCombobox = (field) => field.matches(`${COMBOBOX} [data-ls-text] input`);
+/** Reports whether a field is the text field of a combobox or a picker. @param {Element} field */
+export const isSearchField = (field) => field.matches(SEARCH_FIELD);
 
 /** Reports whether the user is still in a combobox whose choice they have ended. @param {Element} field */
 export const isEmptiedForSearch = (field) =>
@@ -346,7 +347,7 @@ function keepChoices(form, fresh, sent) {
 /** A form with novalidate would send a search text as no choice, and so remove the stored one. @param {SubmitEvent} event */
 function onSubmit(event) {
 	if (event.defaultPrevented || event.submitter?.hasAttribute("formnovalidate")) return;
-	const texts = [...dom(event.target).querySelectorAll(`${COMBOBOX} [data-ls-text] input`)];
+	const texts = [...dom(event.target).querySelectorAll(SEARCH_FIELD)];
 	if (texts.every((input) => /** @type {HTMLInputElement} */ (input).reportValidity())) return;
 	event.preventDefault();
 	event.stopImmediatePropagation();

@@ -11,11 +11,11 @@ const SEARCH = `${PICKER} [type=search]`;
 
 /** Reports whether the boxes are the results for the text that a search field has now. @param {HTMLInputElement} search */
 const isAnswered = (search) =>
-	search.closest(PICKER).querySelector("[data-ls-results]")?.getAttribute("data-ls-results") === search.value;
+	search.closest(PICKER)?.querySelector("[data-ls-results]")?.getAttribute("data-ls-results") === search.value;
 
 /**
- * A search waits if the user has pressed Enter before its results have arrived. It is invalid meanwhile, so that the form is not sent
- * without the record.
+ * A search waits from an Enter until its record is checked, or the user goes on otherwise. It is invalid meanwhile, so that the form is
+ * not sent without the record.
  * @param {HTMLInputElement} search
  * @param {boolean} waits
  */
@@ -25,9 +25,9 @@ function setWaiting(search, waits) {
 
 /** Checks the record that the text names. @param {HTMLInputElement} search */
 function checkMatch(search) {
-	setWaiting(search, false);
-	const match = search.closest(PICKER).querySelector("[data-ls-match]");
+	const match = search.closest(PICKER)?.querySelector("[data-ls-match]");
 	if (!(match instanceof HTMLInputElement)) return;
+	setWaiting(search, false);
 	if (!match.checked) match.click();
 	if (document.activeElement === search) search.select(); // the next text replaces it
 }
@@ -38,19 +38,23 @@ function onKeyDown(event) {
 	if (event.key !== "Enter" || event.isComposing || !(search instanceof HTMLInputElement)) return;
 	if (!search.matches(SEARCH) || !search.form) return;
 	event.preventDefault(); // Enter submits no form
-	if (isAnswered(search)) return checkMatch(search);
+	if (!search.value.trim()) return;
 	setWaiting(search, true);
-	rerenderTyped(search.form, search.name);
+	if (isAnswered(search)) checkMatch(search);
+	else rerenderTyped(search.form, search.name);
 }
 
-/** @param {Event} event */
-function onInput({ target }) {
-	if (target instanceof HTMLInputElement && target.matches(SEARCH)) setWaiting(target, false);
+/** Returns the waiting searches within an element. @param {Element | null} element @returns {HTMLInputElement[]} */
+const waitingIn = (element) => (element ? all(element, `${SEARCH}:invalid`) : []);
+
+/** @param {Event} event an input, or a reset */
+function giveUpWaits({ target, type, defaultPrevented }) {
+	if (!(target instanceof Element) || defaultPrevented) return;
+	for (const search of waitingIn(type === "reset" ? target : dom(target).closest(PICKER))) setWaiting(search, false);
 }
 
-function endWaits() {
-	for (const search of /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll(SEARCH)))
-		if (search.validity.customError && isAnswered(search)) checkMatch(search);
+function checkAwaitedMatches() {
+	for (const search of waitingIn(document.documentElement)) if (isAnswered(search)) checkMatch(search);
 }
 
 /**
@@ -71,6 +75,6 @@ function keepBoxes(form, fresh, sent) {
 /** Starts the page's pickers, including later ones. Called once. */
 export function watchPickers() {
 	addEventListener("keydown", onKeyDown);
-	addEventListener("input", onInput, true);
-	adoptHooks.push(keepBoxes, () => queueMicrotask(endWaits));
+	for (const type of ["input", "reset"]) addEventListener(type, giveUpWaits);
+	adoptHooks.push(keepBoxes, () => queueMicrotask(checkAwaitedMatches));
 }

@@ -69,6 +69,7 @@ export function watchTriggers(loadedFrom) {
 	addEventListener("submit", onSubmit);
 	addEventListener("input", onInput);
 	addEventListener("keydown", onKey);
+	addEventListener("keyup", onKeyUp);
 	addEventListener("lockstep:navigate", onNavigate);
 	addEventListener("lockstep:status", onStatus, true);
 	addEventListener("popstate", onPopState);
@@ -153,6 +154,13 @@ function onInput(event) {
 	if (dom(form).matches(":invalid")) withdraw(form);
 	else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ ...route, cause: "choice" });
 	else goAfterTyping({ ...route, cause: "typing", isComposing: event instanceof InputEvent && event.isComposing });
+}
+
+/** Chromium reports no input when the last part of a date is deleted, because the value was empty before. @param {KeyboardEvent} event */
+function onKeyUp(event) {
+	const field = event.target;
+	if (!/^(Backspace|Delete)$/.test(event.key) || !(field instanceof HTMLInputElement)) return;
+	if (/^(date|time|month|week)/.test(field.type) && !field.value && !field.validity.badInput) onInput(event);
 }
 
 /**

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
@@ -78,6 +79,7 @@ func writeShelf(w http.ResponseWriter, r *http.Request) {
 		<a id="row" href="/shelf` + with("edit", "7") + `">Row</a> <a id="path" href="/shelf/edit` + with("edit", "7") + `">Row</a>
 		<a id="item" href="/shelf/item">Item</a> <a id="file" href="/shelf/file">File</a> <a id="away" href="/frame">Away</a> <a id="three" href="/shelf` + with("page", "3") + `">3</a>
 		<div style="height: 300vh"></div><nav><a id="next" href="/shelf` + with("page", "2") + `">Next page</a></nav></div>` +
+		onlyIf(list.Has("until"), `<form action="/shelf" data-ls-typing><input type="date" id="until" name="until" value="`+list.Get("until")+`"></form>`) +
 		onlyIf(r.URL.Query().Has("edit"), `<dialog open data-ls-modal="/shelf`+with()+`"><input autofocus></dialog>`)
 	if r.URL.Path == "/shelf/item" {
 		body = `<h1>item</h1>`
@@ -125,6 +127,14 @@ func TestFiltersAddUpInEachOrder(t *testing.T) {
 	if err != nil {
 		t.Errorf("node: %v\n%s", err, out)
 	}
+}
+
+func TestDateThatIsDeletedPartByPartEndsItsFilter(t *testing.T) {
+	p := chromiumtest.Open(t).Visitor(t)
+	s := openShelf(t, p, "/shelf?until=2027-01-05")
+	p.Eval(`until.focus()`, nil)
+	p.Keys("\b\t\b\t\b")
+	s.want("")
 }
 
 func TestFiltersAddUpOnASlowNetwork(t *testing.T) {
