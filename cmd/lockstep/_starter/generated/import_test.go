@@ -87,7 +87,7 @@ func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 	sitetest.Want(t, "under a row of the file", s.Count("folders WHERE name = 'B' AND parent_id IN (SELECT id FROM folders WHERE name = 'A')"), 1)
 
 	form := ada.Load("/folders/top/folders?edit-row=1").Form("dialog form")
-	form.Choose("parent_id", "b", "B").Press("Save")
+	form.Choose("parent_id", "b", "B (A)").Press("Save")
 	sitetest.Want(t, "a cycle", form.Errors()["parent_id"], "A record cannot be below itself. Choose one that is neither this record nor below it.")
 }
 

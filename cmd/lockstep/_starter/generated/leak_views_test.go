@@ -79,7 +79,7 @@ func (w *world) listed(u *worldUser, v worldView) []*worldRow {
 		rows = onlyThose(w.rowsOf(v.team, worldPhotos), func(photo *worldRow) bool { return photo.parent == v.row })
 	}
 	rows = onlyThose(rows, func(row *worldRow) bool {
-		isFoundByLabel := v.table == worldCallbacks && slices.Contains(u.labels(row.parent), v.search)
+		isFoundByLabel := slices.Contains(u.labels(row.parent), v.search)
 		return u.sees(row) && (v.search == "" || v.search == row.word || isFoundByLabel)
 	})
 	direction := 1

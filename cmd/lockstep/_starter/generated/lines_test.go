@@ -47,7 +47,7 @@ func TestLinesAreChangedAddedAndRemovedInOneSave(t *testing.T) {
 	form.Press("Add line")
 	form.Fill("lines.1.quantity", "5").Fill("lines.2.service_id", "tea").Fill("lines.2.quantity", "0").Fill("lines.2.price", "1")
 	form.Press("Save")
-	sitetest.Want(t, "error", form.Errors()["lines.2.quantity"], "Enter 1 to 100,000.")
+	sitetest.Want(t, "error", form.Errors()["lines.2.quantity"], "Enter at least 1.")
 	sitetest.Want(t, "after the refusal", s.storedLines("m01"), "a:tea:1 b:jam:2")
 
 	form.Fill("lines.2.quantity", "7").Press("Save")

@@ -47,7 +47,7 @@ func textsOf(page *webtest.Page, selector string) string {
 func TestPageHasOnlyTheButtonsOfItsViewer(t *testing.T) {
 	t.Parallel()
 	s, _, ben := siteWithTickets(t, "member")
-	const buttons = "main .button:not([type=reset], [aria-label=Close], [role=search] *), main [data-select-all]"
+	const buttons = "main .button:not([type=reset], [aria-label=Close], .filters *), main [data-select-all]"
 	for role, want := range map[string][3]string{
 		"member":     {"Deleted, Import, Export, New ticket, , Delete", "Edit, Deleted, Import, Export, New photo, , Delete", "Delete, Cancel, Save"},
 		"technician": {"Import, Export, New ticket", "Edit, Deleted, Import, Export, New photo, , Delete", "Cancel, Save"},

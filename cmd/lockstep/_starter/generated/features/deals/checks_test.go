@@ -41,6 +41,6 @@ func TestPushedDialogOffersOnlyTheRowsOfItsTeam(t *testing.T) {
 	ada.Get("/teams/beta/deals?new=1")
 	s.Exec(`UPDATE deals SET title = 'Pushed', client_id = NULL WHERE id = 'r01'`)
 	page.WaitText("dialog h2", "Edit “Pushed”")
-	sitetest.Want(t, "clients", len(page.Find(`[name=client_id] option:not([value=""])`)), 1)
+	sitetest.Want(t, "clients", len(page.Find(`dialog [name=client_id] option:not([value=""])`)), 1)
 	sitetest.Want(t, "action", page.Find("dialog form")[0].Attr("action"), "/teams/acme/deals/r01")
 }
