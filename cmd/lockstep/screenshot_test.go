@@ -30,7 +30,8 @@ const pictureRows = `
 		('b', 'acme', 3, 'Spare parts', 'mill', 'sent', '2027-07-16', NULL), ('c', 'acme', 2, 'Maintenance', 'mill', 'paid', '2027-06-25', NULL),
 		('d', 'acme', 1, 'Training', 'mill', 'paid', '2027-06-04', NULL);
 	INSERT INTO invoice_lines (id, team_id, created, invoice_id, position, item, quantity, price) VALUES
-		('1', 'acme', 1, 'july', 0, 'Workshop day', 2, 48000), ('2', 'acme', 1, 'july', 1, 'Manual', 12, 950)`
+		('1', 'acme', 1, 'july', 0, 'Workshop day', 2, 48000), ('2', 'acme', 1, 'july', 1, 'Manual', 12, 950),
+		('3', 'acme', 1, 'b', 0, 'Bearing', 4, 3150), ('4', 'acme', 1, 'c', 0, 'Hour', 6, 8500), ('5', 'acme', 1, 'd', 0, 'Day', 1, 64000)`
 
 // TestScreenshotOfGeneratedPages runs the README's first commands, and takes its picture. `make screenshot` sets LOCKSTEP_SCREENSHOT to the folder.
 func TestScreenshotOfGeneratedPages(t *testing.T) {
@@ -45,7 +46,7 @@ func TestScreenshotOfGeneratedPages(t *testing.T) {
 
 	browser := chromiumtest.Open(t)
 	ada, ben := browser.Visitor(t), browser.Visitor(t)
-	ada.Do(chromedp.EmulateViewport(960, 660, chromedp.EmulateScale(pictureScale)))
+	ada.Do(chromedp.EmulateViewport(1040, 660, chromedp.EmulateScale(pictureScale)))
 	ada.SetScheme("light")
 	registerInBrowser(ada, server, "Ada", "ada@example.com")
 	ben.Do(chromedp.EmulateViewport(380, 660, chromedp.EmulateScale(pictureScale), chromedp.EmulateMobile))
@@ -66,7 +67,7 @@ func TestScreenshotOfGeneratedPages(t *testing.T) {
 	ada.Press("#invoice-july th a") // highlights the row
 
 	desktop := browser.Visitor(t)
-	desktop.Do(chromedp.EmulateViewport(1400, 740, chromedp.EmulateScale(pictureScale)))
+	desktop.Do(chromedp.EmulateViewport(1480, 740, chromedp.EmulateScale(pictureScale)))
 	desktop.Goto(dataURL(t, "text/html", "testdata/desktop.html"))
 	for i, window := range []*chromiumtest.Page{ada, ben} {
 		window.WaitFor(`document.getAnimations().every(a => a.playState !== "running")`)
