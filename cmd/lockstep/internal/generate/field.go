@@ -109,7 +109,7 @@ func (f *field) isPointer() bool {
 
 // IsFilter reports whether the list can be filtered by the field. The filter of a unique reference would find one row.
 func (f *field) IsFilter() bool {
-	return f.kind.filter != "" && f.of.parent == nil && !(f.IsReference() && f.IsUnique)
+	return f.kind.filter != "" && f.of.parent == nil && (!f.IsReference() || !f.IsUnique)
 }
 
 // HasTabs reports whether the list has a tab for each value of the field.
