@@ -162,10 +162,11 @@ func (w *world) difference(u *worldUser, v worldView, page *webtest.Page) string
 // choicesOfComboboxes are read when their form is rendered, and are not live.
 var choicesOfComboboxes = regexp.MustCompile(`(?s)<option.*?</option>`)
 
-// liveParts returns the HTML of the Objects that are not denied. A browser hides the page of a denied one.
+// liveParts returns the HTML of the Objects that are not denied. A browser hides the page of a denied one. The switcher's menu
+// belongs to the user, and to no team.
 func liveParts(page *webtest.Page) string {
 	var parts strings.Builder
-	for _, object := range page.Find("[data-ls-scope]:not([data-ls-status=denied])") {
+	for _, object := range page.Find("[data-ls-scope]:not([data-ls-status=denied], #team-menu *)") {
 		parts.WriteString(choicesOfComboboxes.ReplaceAllString(object.HTML(), ""))
 	}
 	return parts.String()
