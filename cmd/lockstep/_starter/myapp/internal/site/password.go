@@ -72,26 +72,35 @@ func showChangePassword(r *http.Request) (templ.Component, error) {
 	return changePasswordPage(UserOf(r.Context()).Email), nil
 }
 
-// changePassword limits the guesses of each session, so a stolen one can neither find the password nor keep its owner from changing it.
-func (a *App) changePassword(w http.ResponseWriter, r *http.Request, in PasswordChange) error {
-	ctx := r.Context()
-	user := UserOf(ctx)
-	if in.Email != user.Email {
-		return actors.Reject("other_account", "You have signed in to another account since. Load this page again.")
-	}
-	acc, err := accountFrom(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, user.ID))
+// confirmPassword returns the account of the signed-in user if typed is its password, and otherwise rejects that field of the form.
+// Each grave step calls it, outside of a transaction. It limits the guesses of each session, so a stolen one can neither find the
+// password nor keep its owner from changing it.
+func (a *App) confirmPassword(r *http.Request, field, typed string) (account, error) {
+	user := UserOf(r.Context())
+	acc, err := accountFrom(a.db.QueryRowContext(r.Context(), selectAccount+`WHERE id = $1`, user.ID))
 	if err != nil {
-		return fmt.Errorf("find the account: %w", err)
+		return account{}, fmt.Errorf("find the account: %w", err)
 	}
 	limits := []limit{{name: "guesses by session", key: user.Session, attempts: 10}}
-	correct, err := a.guessPassword(r, acc, in.Current, limits)
+	correct, err := a.guessPassword(r, acc, typed, limits)
+	if err != nil {
+		return account{}, err
+	}
+	if !correct {
+		return account{}, actors.RejectField(field, "wrong", "This password is wrong.")
+	}
+	return acc, nil
+}
+
+func (a *App) changePassword(w http.ResponseWriter, r *http.Request, in PasswordChange) error {
+	ctx := r.Context()
+	if in.Email != UserOf(ctx).Email {
+		return actors.Reject("other_account", "You have signed in to another account since. Load this page again.")
+	}
+	acc, err := a.confirmPassword(r, "current", in.Current)
 	if err != nil {
 		return err
 	}
-	if !correct {
-		return actors.RejectField("current", "wrong", "This password is wrong.")
-	}
-
 	acc, err = a.setPassword(r, acc, in.Password)
 	if err != nil {
 		return err
