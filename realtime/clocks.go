@@ -17,12 +17,11 @@ type clocks struct {
 	heard   time.Time   // when the client last sent something
 	working bool        // a command is carried out, and meanwhile nothing is read
 	beat    time.Time   // of the next heartbeat
-	check   time.Time   // of the next check of the policies
 	retry   time.Time   // of components that could not be rendered
 	expires time.Time   // of the connection
 }
 
-// startClocks starts the heartbeats and checks of a page.
+// startClocks starts the heartbeats of a page.
 func (p *page) startClocks() {
 	cfg, c, now := &p.hub.cfg, &p.clocks, time.Now()
 	c.mu.Lock()
@@ -30,9 +29,6 @@ func (p *page) startClocks() {
 	c.heard = now
 	if cfg.Heartbeat > 0 {
 		c.beat = now.Add(cfg.Heartbeat)
-	}
-	if cfg.Recheck > 0 { // pages that came together are not checked together
-		c.check = now.Add(cfg.Recheck/2 + rand.N(cfg.Recheck/2))
 	}
 	if cfg.Renew > 0 {
 		c.expires = now.Add(cfg.Renew - cfg.Renew/5 + rand.N(2*cfg.Renew/5))
@@ -47,7 +43,7 @@ func (p *page) startClocks() {
 // arm sets the timer to the next of the times; c.mu is held.
 func (c *clocks) arm(now time.Time) {
 	var next time.Time
-	for _, at := range []time.Time{c.beat, c.check, c.retry, c.expires} {
+	for _, at := range []time.Time{c.beat, c.retry, c.expires} {
 		if !at.IsZero() && (next.IsZero() || at.Before(next)) {
 			next = at
 		}
@@ -73,14 +69,6 @@ func (c *clocks) hear(working bool) {
 	c.heard, c.working = time.Now(), working
 }
 
-func (c *clocks) checkAfter(d time.Duration) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	now := time.Now()
-	c.check = now.Add(d)
-	c.arm(now)
-}
-
 func (c *clocks) retryAt(at time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -101,13 +89,10 @@ func (p *page) tick() {
 		return
 	}
 	due := func(at time.Time) bool { return !at.IsZero() && !at.After(now) }
-	beat, check, retry, expired := due(c.beat), due(c.check), due(c.retry), due(c.expires)
+	beat, retry, expired := due(c.beat), due(c.retry), due(c.expires)
 	silent := beat && !c.working && now.Sub(c.heard) > cfg.Heartbeat*3/2
 	if beat {
 		c.beat = now.Add(cfg.Heartbeat)
-	}
-	if check {
-		c.check = time.Time{} // until it is done
 	}
 	if retry {
 		c.retry = time.Time{}
@@ -123,9 +108,6 @@ func (p *page) tick() {
 		return
 	case beat:
 		p.ping()
-	}
-	if check {
-		p.hub.workers.Go(p.recheck)
 	}
 	if retry {
 		p.hub.workers.Go(p.retry)

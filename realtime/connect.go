@@ -45,7 +45,7 @@ func (h *Hub) newPage(r *http.Request) *page {
 // connect gives the page its connection.
 func (p *page) connect(r *http.Request, t outbox.Transport) {
 	viewer := rule.AsVisitor(p.hub.cfg.Detach(p.hub.cfg.ViewerContext(r)))
-	ctx, cancel := context.WithCancel(context.WithoutCancel(viewer))
+	ctx, cancel := context.WithCancel(p.lookups.Context(context.WithoutCancel(viewer)))
 	p.ctx, p.transport = ctx, t
 	p.out = outbox.New(&p.hub.outbox, t, cancel)
 }
@@ -100,6 +100,8 @@ func (h *Hub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.out.Reply(h.hello)
 	p.flush()
 	p.startClocks()
+	p.startChecks()
+	p.followIdentity()
 	if h.revoked.count.Load() != revocations {
 		p.reconnect(ClosedRevoked, 1) // the middleware may have decided before the revocation
 	}

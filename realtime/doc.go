@@ -1,8 +1,8 @@
 // Package realtime keeps open pages current. A [Hub] holds one connection for each page, a WebSocket or a long poll, and pushes the HTML
 // that each commit changes. docs/internals/protocol.md describes what pages and hub exchange.
 //
-// Applications do not create a hub, because web.New does. They use this package for a [Middleware] around subscriptions, and for
-// [AddressBehind], which finds a visitor's address behind a proxy.
+// Applications do not create a hub, because web.New does. They use this package for a [Middleware] around subscriptions, for a [Lookup]
+// that makes the checks of many pages cheap, and for [AddressBehind], which finds a visitor's address behind a proxy.
 //
 // A scope is the hub's name for a views.Object. A page subscribes all of its scopes together. For each, the hub asks the policy, follows the
 // actor or live query, and only then reads a snapshot, so no commit is missed in between. The answer contains everything that the page does
@@ -13,6 +13,7 @@
 //   - wire defines frames, tokens and targets, and what the hub asks of the code that renders components.
 //   - internal/topic follows actors: it reads snapshots, renders what all viewers share, and finds out what each page lacks.
 //   - internal/outbox writes to one page, as fast as the page reads.
+//   - internal/preload reads what the rules of many pages are going to look up.
 //   - internal/socket holds one WebSocket.
 //   - This package decides who may connect and see what, and renders what is for one viewer.
 //

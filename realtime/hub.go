@@ -29,6 +29,7 @@ type Hub struct {
 	topics  *topic.Topics
 	clients clients
 	revoked revocations
+	rounds  rounds
 	polls   polls
 	outbox  outbox.Config
 	hello   *socket.Frame
@@ -70,6 +71,7 @@ func newHub(c Config, o origin.Set) *Hub {
 	})
 	h.outbox = outbox.Config{MaxPending: c.MaxPending, Stall: c.WriteStall, Go: h.workers.Go, Logger: c.Logger, Metrics: c.Metrics}
 	h.clients.cfg = &h.cfg
+	h.rounds.planned = map[time.Duration]*round{}
 	h.revoked.wake = make(chan struct{}, 1)
 	heartbeat := c.Heartbeat
 	if heartbeat < 0 {

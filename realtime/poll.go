@@ -148,6 +148,7 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 			break
 		}
 		defer h.clients.remove(p)
+		p.followIdentity()
 		defer context.AfterFunc(r.Context(), func() { p.out.End(outbox.Ending{}) })()
 		if t.earlier == nil || len(body.Commands.items) == 0 { // otherwise the page has it, and gets other frames
 			p.out.Reply(h.hello)

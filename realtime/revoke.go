@@ -119,10 +119,12 @@ func (h *Hub) withdraw(r actors.Revoked) {
 		}
 	}
 	for _, p := range all {
-		// The response that signs a visitor out sets a cookie. It needs a moment to arrive before the pages connect again.
-		p.reconnect(ClosedRevoked, min(400+2*len(all), 30_000))
+		p.reconnect(ClosedRevoked, min(cookieTime+2*len(all), 30_000))
 	}
 }
+
+// cookieTime is in ms. The response that signs a visitor out sets a cookie, which needs a moment to arrive before the pages connect again.
+const cookieTime = 400
 
 // reconnect closes the connection. The page returns within that many ms, and the application's middleware decides about it.
 func (p *page) reconnect(cause string, within int) {

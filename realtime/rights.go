@@ -6,7 +6,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/realtime/internal/preload"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
+	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // inquiry asks the Query policy about one actor for a page, and records the answers in the page's subscription. It is the only writer of
@@ -53,27 +55,6 @@ func (q *inquiry) askAbout(h *topic.HTML, isOwn bool) {
 	}
 }
 
-// recheck asks the policies about everything that the page shows. It takes a turn for each actor, so that updates of the page do not
-// wait for all of them.
-func (p *page) recheck() {
-	defer p.clocks.checkAfter(p.hub.cfg.Recheck)
-	select {
-	case p.hub.checks <- struct{}{}:
-		defer func() { <-p.hub.checks }()
-	case <-p.ctx.Done():
-		return
-	}
-	p.turn.Lock()
-	all := slices.Clone(p.actors)
-	p.turn.Unlock()
-	for _, v := range all {
-		p.turn.Lock()
-		p.recheckActor(v)
-		p.turn.Unlock()
-	}
-	p.flush()
-}
-
 // followRights asks the policies after the tables of a query's rule have changed. The caller has the page's turn.
 func (p *page) followRights(v *viewing) {
 	if v.MayGet(v.Topic.Latest()) {
@@ -82,34 +63,31 @@ func (p *page) followRights(v *viewing) {
 	select {
 	case p.hub.renders <- struct{}{}: // not a slot of checks, whose holders may wait for this turn
 		defer func() { <-p.hub.renders }()
-		p.recheckActor(v)
+		p.recheckActor(v, recheck{})
 	case <-p.ctx.Done():
 	}
 }
 
-// recheckActor ends the subscription if the viewer may not follow the actor any more. Otherwise it renews the recorded answers. The caller
-// has the page's turn.
-func (p *page) recheckActor(v *viewing) {
-	if !slices.Contains(p.actors, v) || p.ctx.Err() != nil {
-		return
+// deny ends a running subscription after an error of a policy. The right may have been that of the page's other actors too, which no table
+// tells about its loss. The cause is a label for the metrics.
+func (p *page) deny(v *viewing, cause string, err error) {
+	p.hub.cfg.Metrics.Count(CountDenied, cause, 1)
+	p.endViewing(v, refusalFor(err))
+	if len(p.actors) > 0 && refusalFor(err) == wire.Denied {
+		p.checkSoon(false)
 	}
-	q, err := p.renewRights(v)
-	if p.ctx.Err() != nil {
-		return
-	}
-	if err != nil {
-		p.hub.cfg.Metrics.Count(CountDenied, "recheck", 1)
-		p.endViewing(v, refusalFor(err))
-		return
-	}
-	q.conclude("recheck")
 }
 
 // renewRights asks whether the viewer may follow an actor, and then about all that is recorded. Unless it returns an error or the inquiry
-// is undecided, the page may get each view that was read before the call.
-func (p *page) renewRights(v *viewing) (inquiry, error) {
+// is undecided, the page may get each view that was read before the call. answers may be nil.
+func (p *page) renewRights(v *viewing, answers *preload.Answers) (inquiry, error) {
 	latest := v.Topic.Latest()
-	ctx, check, err := p.hub.access.beginCheck(p.ctx, v.Topic.Actor)
+	if latest != nil && !v.MayGet(latest) {
+		answers = nil // they may be older than that change of rights
+	}
+	ctx, end := answers.Lend(p.ctx)
+	defer end()
+	ctx, check, err := p.hub.access.beginCheck(ctx, v.Topic.Actor)
 	if err != nil {
 		return inquiry{}, err
 	}

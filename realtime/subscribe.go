@@ -327,7 +327,7 @@ func (p *page) answer(r *request) wire.Reason {
 	s, v, view := r.scope, r.scope.actor, r.viewFor()
 	if !v.MayGet(view) { // it was read after the scope was admitted
 		var err error
-		if r.rights, err = p.renewRights(v); err != nil {
+		if r.rights, err = p.renewRights(v, nil); err != nil {
 			return refusalFor(err)
 		}
 		if r.rights.undecided {

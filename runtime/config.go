@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Bus carries hints between processes: Config.Bus, or a store that is one.
@@ -50,6 +51,12 @@ type Config struct {
 	// an application's tables: put what "admin triggers" prints into a migration. Missing triggers are logged, and pages then show changes
 	// only after livequery.Query.Every.
 	InstallTriggers bool
+
+	// Principals and Sessions name the application's tables of users and of sign-ins, such as store.Table{Name: "users", Key: "id"}. The Key
+	// is the column that has the Principal or the Session of a web.Identity. When any program changes or deletes such a row, the rules of that
+	// visitor's open pages are asked again within two seconds, and a page that they refuse connects again, as after Revoke. The rules, or
+	// the middleware in web.Config.Subscribe, must read that row. The tables get triggers like those of a live query. Zero: not followed.
+	Principals, Sessions store.Table
 
 	// SingleOwner declares that no other process uses the database. An idle runtime then does not query it: it waits for calls and
 	// timers, sends no heartbeats, and its hub does not compare revisions. Open returns a *NotAlone if another live process is
@@ -167,6 +174,13 @@ func (c Config) validate() error {
 		"RetentionBatch": c.RetentionBatch,
 	} {
 		must(n > 0, "%s is %d, must be positive", name, n)
+	}
+	for name, t := range map[string]store.Table{"Principals": c.Principals, "Sessions": c.Sessions} {
+		if t != (store.Table{}) {
+			err := t.Validate()
+			must(err == nil, "%s: %w", name, err)
+			must(t.Key != "" && !t.IsTopic(), "%s needs the Name of a table and its Key, and has %q and %q", name, t.Name, t.Key)
+		}
 	}
 	must(c.Bus == nil || !c.SingleOwner, "Bus is for several processes, and SingleOwner for one")
 	must(c.Lease > c.Renew, "Lease (%v) must be longer than Renew (%v)", c.Lease, c.Renew)

@@ -106,3 +106,9 @@ func (rt *Runtime) FollowQuery(a actors.Address, receive func(actors.Snapshot)) 
 func (rt *Runtime) FollowQueryReads(a actors.Address, receive func(actors.Snapshot), failing func(bool)) (stop func()) {
 	return rt.queries.Follow(a, receive, failing)
 }
+
+// FollowIdentity calls changed whenever the row of a principal in Config.Principals, or that of a session in Config.Sessions, may have
+// changed, until stop is called. changed must return quickly and must not call the runtime. The hub uses it for each open page.
+func (rt *Runtime) FollowIdentity(principal, session string, changed func()) (stop func()) {
+	return rt.queries.FollowIdentity(principal, session, changed)
+}

@@ -80,7 +80,10 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
 	err = errors.Join(badJobs, err, defined.AddOwnType(rt.retrier.Define()), defined.AddOwnType(rt.schedules.Define()))
-	rt.queries = queries.New(queries.Config{Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing()})
+	rt.queries = queries.New(queries.Config{
+		Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing(),
+		Principals: cfg.Principals, Sessions: cfg.Sessions,
+	})
 	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), defined.CheckSchedules(cfg.PayloadBytes), rt.checkJournals(), rt.checkLimits()); err != nil {
 		return nil, err
 	}

@@ -19,7 +19,8 @@ type counter struct {
 
 // watch connects a result with one of its counters. The result is behind while has is less than needs. Engine.mu guards it.
 type watch struct {
-	result      *result
+	result      *result // nil if the watch is for FollowIdentity
+	changed     func()  // of FollowIdentity
 	counter     *counter
 	table       *store.Table // of the query
 	fingerprint string
@@ -39,54 +40,63 @@ func (r *result) watchTables() {
 	e := r.engine
 	r.unwatchTables()
 	for i, table := range r.query.tables {
-		names := e.cfg.Store.CountersOf(table, r.keys[i])
-		if table.Exact {
-			last := len(names) - 1
-			r.watch(i, names[last], e.exact.Fingerprint(table, r.keys[i]))
-			names = names[:last]
-		}
-		if e.triggers.mayUseBuckets(table) {
-			names = append(names, e.cfg.Store.CountersOf(withBuckets(table), r.keys[i])[1:]...) // the first is that of the table
-		}
-		for _, name := range names {
-			r.watch(i, name, "")
-		}
+		w := watch{result: r, table: &r.query.tables[i], ofRule: slices.Contains(r.query.LiveQuery.RuleTables, table.Name)}
+		r.watches = append(r.watches, e.watchKey(w, r.keys[i])...)
 	}
 }
 
-// watch adds a result to a counter of the query's table with an index.
-func (r *result) watch(index int, name, fingerprint string) {
-	table := &r.query.tables[index]
-	c := r.engine.counters[name]
+// watchKey adds a copy of a watch to each counter that follows a key of its table. e.mu is held.
+func (e *Engine) watchKey(like watch, key string) (added []*watch) {
+	table := *like.table
+	names := e.cfg.Store.CountersOf(table, key)
+	if table.Exact {
+		last := len(names) - 1
+		added = append(added, e.watch(like, names[last], e.exact.Fingerprint(table, key)))
+		names = names[:last]
+	}
+	if e.triggers.mayUseBuckets(table) {
+		names = append(names, e.cfg.Store.CountersOf(withBuckets(table), key)[1:]...) // the first is that of the table
+	}
+	for _, name := range names {
+		added = append(added, e.watch(like, name, ""))
+	}
+	return added
+}
+
+// watch adds a copy of a watch to one counter. e.mu is held.
+func (e *Engine) watch(w watch, name, fingerprint string) *watch {
+	c := e.counters[name]
 	if c == nil {
 		c = &counter{name: name, watches: map[string]map[*watch]struct{}{}}
-		r.engine.counters[name] = c
+		e.counters[name] = c
 	}
 	if c.watches[fingerprint] == nil {
 		c.watches[fingerprint] = map[*watch]struct{}{}
 	}
-	w := &watch{
-		result: r, counter: c, table: table, fingerprint: fingerprint, ofRule: slices.Contains(r.query.LiveQuery.RuleTables, table.Name),
-		has: unknown, rights: unknown,
-	}
-	c.watches[fingerprint][w] = struct{}{}
-	r.watches = append(r.watches, w)
+	w.counter, w.fingerprint, w.has, w.rights = c, fingerprint, unknown, unknown
+	c.watches[fingerprint][&w] = struct{}{}
+	return &w
 }
 
-// unwatchTables removes a result from its counters, and forgets those that no other result watches. engine.mu is held.
+// unwatchTables removes a result from its counters. engine.mu is held.
 func (r *result) unwatchTables() {
-	for _, w := range r.watches {
+	r.engine.unwatch(r.watches)
+	r.watches = nil
+}
+
+// unwatch removes watches from their counters, and forgets the counters that have no others. e.mu is held.
+func (e *Engine) unwatch(watches []*watch) {
+	for _, w := range watches {
 		c := w.counter
 		delete(c.watches[w.fingerprint], w)
 		if len(c.watches[w.fingerprint]) == 0 {
 			delete(c.watches, w.fingerprint)
 		}
 		if len(c.watches) == 0 {
-			delete(r.engine.counters, c.name)
+			delete(e.counters, c.name)
 		}
 		w.removed = true
 	}
-	r.watches = nil
 }
 
 // counterNames returns the names of the counters of watches.

@@ -11,7 +11,7 @@
 // without being counted, and equal revisions must mean equal rows.
 //
 // A change of the tables that the query's rule reads also makes a revision. Each snapshot names the last such revision, and the hub asks the
-// rule before a page gets it (rights.go).
+// rule before a page gets it (rights.go). The same polls tell the hub about changes of a page's user and session (identity.go).
 package queries
 
 import (
@@ -35,6 +35,8 @@ type Config struct {
 	Store           store.Tables
 	Logger          *slog.Logger
 	InstallTriggers bool
+	// Principals and Sessions are the tables for FollowIdentity, each with its key. Both may be zero.
+	Principals, Sessions store.Table
 	// Strict checks every read for tables that its query does not list, and fails the read if there is one. Otherwise a sample of the
 	// reads is checked, and the mistake is reported.
 	Strict bool
@@ -50,6 +52,7 @@ type Engine struct {
 	cancel   context.CancelFunc
 	running  sync.WaitGroup
 	queries  atomic.Pointer[map[string]*Query] // by name; Add replaces the map
+	identity identityTables
 	triggers triggers
 	pollNow  chan struct{} // see Written
 
@@ -60,7 +63,7 @@ type Engine struct {
 	counters     map[string]*counter  // that the results watch, by name
 	fresh        map[*result]struct{} // results for the next poll to visit: their read has ended since the last poll began
 	followed     int                  // results with followers
-	watching     int                  // of those, the results with counters
+	watching     int                  // of those, the results with counters, and the calls of FollowIdentity
 	setbacks     int64                // calls of distrustReads
 	polling      bool                 // a goroutine polls the counters
 	writes       int64                // calls of Written
@@ -75,8 +78,12 @@ func New(cfg Config) *Engine {
 		results: map[actors.Address]*result{}, counters: map[string]*counter{}, fresh: map[*result]struct{}{},
 	}
 	e.exact, _ = cfg.Store.(store.ExactKeys)
+	e.identity = newIdentityTables(cfg, e.exact != nil)
 	e.ctx, e.cancel = context.WithCancel(context.Background())
 	e.queries.Store(&map[string]*Query{})
+	if len(e.Tables()) > 0 {
+		signal(e.triggers.needed)
+	}
 	return e
 }
 
@@ -192,9 +199,8 @@ func (e *Engine) Follow(a actors.Address, receive func(actors.Snapshot), failing
 	}
 	f := &follower{receive, failing}
 	r.addFollower(f)
-	if len(r.watches) > 0 && !e.polling {
-		e.polling = true
-		e.running.Go(e.poll)
+	if len(r.watches) > 0 {
+		e.startPolling()
 	}
 	if r.query.hasRuleTables() {
 		e.checkTriggersAfterIdle()

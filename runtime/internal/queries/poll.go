@@ -53,6 +53,14 @@ func (e *Engine) MayLackWrite(a actors.Address) bool {
 	return e.seenWrites != e.writes || r.isBehind() || r.lacksTriggers()
 }
 
+// startPolling starts the goroutine that polls, unless it runs. e.mu is held.
+func (e *Engine) startPolling() {
+	if !e.polling {
+		e.polling = true
+		e.running.Go(e.poll)
+	}
+}
+
 // poll compares the counters with the results until no page follows a table.
 func (e *Engine) poll() {
 	tick := time.NewTicker(pollEvery)
@@ -182,7 +190,13 @@ func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
 		e.distrustReads()
 	}
 	for _, c := range p.counters {
-		c.counter.advance(c.answer, func(w *watch) { p.visit[w.result] = struct{}{} })
+		c.counter.advance(c.answer, func(w *watch) {
+			if w.result == nil {
+				w.changed()
+			} else {
+				p.visit[w.result] = struct{}{}
+			}
+		})
 	}
 	if e.seenWrites != p.writes {
 		e.seenWrites = p.writes
@@ -208,7 +222,9 @@ func (e *Engine) visitUncounted(p *round) {
 	for _, table := range e.triggers.missing {
 		if c := e.counters[table]; c != nil { // all results of a table watch the counter with its name
 			for w := range c.watches[""] {
-				p.visit[w.result] = struct{}{}
+				if w.result != nil {
+					p.visit[w.result] = struct{}{}
+				}
 			}
 		}
 	}

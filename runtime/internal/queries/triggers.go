@@ -43,15 +43,19 @@ func (t *triggers) mayUseBuckets(table store.Table) bool {
 // withBuckets returns a table as release 0.5 follows it.
 func withBuckets(t store.Table) store.Table { return store.Table{Name: t.Name, Key: t.Key} }
 
-// Tables returns the tables of all queries, each once for each of its keys.
+// Tables returns the tables of all queries and of identities, each once for each of its keys.
 func (e *Engine) Tables() (tables []store.Table) {
-	for _, q := range e.sorted() {
-		for _, table := range q.tables {
-			if !slices.Contains(tables, table) {
+	add := func(more []store.Table) {
+		for _, table := range more {
+			if table.Name != "" && !slices.Contains(tables, table) {
 				tables = append(tables, table)
 			}
 		}
 	}
+	for _, q := range e.sorted() {
+		add(q.tables)
+	}
+	add(e.identity[:])
 	return tables
 }
 
