@@ -92,7 +92,7 @@ func (t *trial) check(ctx context.Context, user starter.Browser) (page string, u
 		return "", used, err
 	}
 	upload.file = productsFile(*rows)
-	start, err := starter.ReadUsage(ctx, t.app, t.db)
+	start, err := starter.ReadUsage(ctx, t.db, t.app)
 	if err != nil {
 		return "", used, err
 	}
@@ -113,7 +113,7 @@ func (t *trial) store(ctx context.Context, user starter.Browser, decision *form)
 			return storing, cleanup, err
 		}
 	}
-	start, err := starter.ReadUsage(ctx, t.app, t.db)
+	start, err := starter.ReadUsage(ctx, t.db, t.app)
 	if err != nil {
 		return storing, cleanup, err
 	}
@@ -163,7 +163,7 @@ func (t *trial) awaitCleanup(ctx context.Context) error {
 
 // costSince returns what the application has used since a moment, and its usage now.
 func (t *trial) costSince(ctx context.Context, start starter.Usage) (cost, starter.Usage, error) {
-	now, err := starter.ReadUsage(ctx, t.app, t.db)
+	now, err := starter.ReadUsage(ctx, t.db, t.app)
 	if err != nil {
 		return cost{}, now, err
 	}

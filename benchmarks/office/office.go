@@ -100,7 +100,7 @@ func (o *office) measure(ctx context.Context, s scene) error {
 	profiled := make(chan error, 1)
 	go func() { profiled <- o.profile(ctx, s) }()
 	changesBefore := o.db.changes.Load()
-	before, err := starter.ReadUsage(ctx, o.app, o.db.Database)
+	before, err := starter.ReadUsage(ctx, o.db.Database, o.app)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func (o *office) measure(ctx context.Context, s scene) error {
 		delays, loads = append(delays, delay), append(loads, time.Since(began))
 		<-next
 	}
-	after, err := starter.ReadUsage(ctx, o.app, o.db.Database)
+	after, err := starter.ReadUsage(ctx, o.db.Database, o.app)
 	if err != nil {
 		return err
 	}

@@ -15,16 +15,17 @@ var columns = []string{
 	"writes a second", "counted writes", "reads for each write",
 	"processors: program", "its backends", "writers' backends", "benchmark",
 	"ms for each write: program", "its backends", "writers' backends",
-	"timed writes", "never arrived", "commit to page, p50, ms", "p99, ms", "worst, ms", "memory, MB",
+	"timed writes", "never arrived", "commit to page, p50, ms", "p99, ms", "worst, ms", "memory, MB", "for a page, kB",
 	"idle: reads a second", "program, %", "its backends, %",
 }
 
 // figures are the results of one load.
 type figures struct {
-	idle, busy phase
-	memory     int             // bytes
-	delays     []time.Duration // of the timed writes that have arrived, sorted
-	missing    int             // the other timed writes
+	idle, busy  phase
+	memory      int             // bytes after the writes
+	emptyMemory int             // before the first page
+	delays      []time.Duration // of the timed writes that have arrived, sorted
+	missing     int             // the other timed writes
 }
 
 func printHeader() {
@@ -53,7 +54,8 @@ func (l *load) printRow(f figures) {
 		decimal(all/busy.seconds, 1), decimal(counted, 0), decimal(float64(busy.after.tasks.reads-busy.before.tasks.reads)/counted, 1),
 		decimal(busy.used.Program, 2), decimal(busy.used.Backends*postgres, 2), decimal(busy.used.OwnBackends*postgres, 2), decimal(busy.used.Benchmark, 2),
 		msPerWrite(busy.used.Program, counted), msPerWrite(busy.used.Backends*postgres, counted), msPerWrite(busy.used.OwnBackends*postgres, all),
-		len(f.delays) + f.missing, f.missing, f.percentile(50), f.percentile(99), f.percentile(100), f.memory / 1e6,
+		len(f.delays) + f.missing, f.missing, f.percentile(50), f.percentile(99), f.percentile(100),
+		f.memory / 1e6, (f.memory - f.emptyMemory) / int(l.pages.opened.Load()) / 1e3,
 		decimal(float64(idleReads)/idle.seconds, 1), idleShare(idle.used.Program), idleShare(idle.used.Backends * postgres),
 	}
 	for _, cell := range cells {

@@ -26,7 +26,7 @@ type load struct {
 
 	began   time.Time
 	db      *starter.Database
-	app     *starter.Application
+	apps    []*starter.Application
 	open    []*team // the teams in the slice
 	writers *writers
 	pages   pages
@@ -47,10 +47,14 @@ func (l *load) run(ctx context.Context, program, scratch string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.db.Drop()) }()
-	if l.app, err = starter.Start(ctx, program, l.db); err != nil {
-		return err
+	for range *processes {
+		app, err := starter.Start(ctx, program, l.db)
+		if err != nil {
+			return err
+		}
+		defer app.Stop()
+		l.apps, l.pages.sites = append(l.apps, app), append(l.pages.sites, app.Site)
 	}
-	defer l.app.Stop()
 	if err := fill(ctx, l.db, teams); err != nil {
 		return fmt.Errorf("fill the database: %w", err)
 	}
@@ -75,11 +79,27 @@ func (l *load) run(ctx context.Context, program, scratch string) (err error) {
 	}
 	ctx, closePages := context.WithCancel(ctx)
 	defer closePages()
+	var f figures
+	if f.emptyMemory, err = l.memory(); err != nil {
+		return err
+	}
 	if err := l.openPages(ctx); err != nil {
 		return err
 	}
 	l.logStep("the pages are open")
-	return l.measure(ctx)
+	return l.measure(ctx, f)
+}
+
+// memory returns the resident bytes of all processes.
+func (l *load) memory() (sum int, err error) {
+	for _, app := range l.apps {
+		bytes, err := app.Memory()
+		if err != nil {
+			return 0, err
+		}
+		sum += bytes
+	}
+	return sum, nil
 }
 
 func (l *load) logStep(step string) {
@@ -120,11 +140,11 @@ func (l *load) warm(ctx context.Context) error {
 }
 
 func (l *load) openPages(ctx context.Context) error {
-	s, err := readStatus(ctx, l.app)
+	s, err := readStatus(ctx, l.apps)
 	if err != nil {
 		return err
 	}
-	l.pages.site, l.pages.cookie = l.app.Site, s.cookie
+	l.pages.cookie = s.cookie
 	if err := l.pages.openAll(ctx, l.open); err != nil {
 		return err
 	}
@@ -132,8 +152,7 @@ func (l *load) openPages(ctx context.Context) error {
 }
 
 // measure runs the idle phase and the writes, and prints their figures.
-func (l *load) measure(ctx context.Context) (err error) {
-	var f figures
+func (l *load) measure(ctx context.Context, f figures) (err error) {
 	if *idleTime > 0 {
 		if f.idle, err = l.measurePhase(ctx, "idle", *idleTime, sleep); err != nil {
 			return err
@@ -142,7 +161,7 @@ func (l *load) measure(ctx context.Context) (err error) {
 	if f.busy, err = l.measurePhase(ctx, "writes", *duration, l.writers.run); err != nil {
 		return err
 	}
-	if f.memory, err = l.app.Memory(); err != nil {
+	if f.memory, err = l.memory(); err != nil {
 		return err
 	}
 	for end := time.Now().Add(drainTime); ctx.Err() == nil; time.Sleep(100 * time.Millisecond) {
@@ -156,7 +175,10 @@ func (l *load) measure(ctx context.Context) (err error) {
 		}
 	}
 	l.printRow(f)
-	return nil
+	if *profiles == "" {
+		return nil
+	}
+	return l.apps[0].SaveHeap(ctx, l.profileFile("heap"))
 }
 
 // phase is what the application has done and used in a span of time.
@@ -172,21 +194,21 @@ func (l *load) measurePhase(ctx context.Context, name string, d time.Duration, w
 	defer cancel()
 	profiled := make(chan error, 1)
 	go func() { profiled <- l.profile(ctx, name, d) }()
-	if p.before, err = readStatus(ctx, l.app); err != nil {
+	if p.before, err = readStatus(ctx, l.apps); err != nil {
 		return p, err
 	}
-	before, err := starter.ReadUsage(ctx, l.app, l.db)
+	before, err := starter.ReadUsage(ctx, l.db, l.apps...)
 	if err != nil {
 		return p, err
 	}
 	if err := work(ctx, d); err != nil {
 		return p, err
 	}
-	after, err := starter.ReadUsage(ctx, l.app, l.db)
+	after, err := starter.ReadUsage(ctx, l.db, l.apps...)
 	if err != nil {
 		return p, err
 	}
-	if p.after, err = readStatus(ctx, l.app); err != nil {
+	if p.after, err = readStatus(ctx, l.apps); err != nil {
 		return p, err
 	}
 	p.seconds, p.used = after.At.Sub(before.At).Seconds(), after.Since(before)
@@ -200,5 +222,9 @@ func (l *load) profile(ctx context.Context, phase string, d time.Duration) error
 	if *profiles == "" {
 		return nil
 	}
-	return l.app.SaveProfile(ctx, filepath.Join(*profiles, fmt.Sprintf("%d-%s-%d-%s.pprof", l.number, l.kind, l.size, phase)), d)
+	return l.apps[0].SaveProfile(ctx, l.profileFile(phase), d)
+}
+
+func (l *load) profileFile(name string) string {
+	return filepath.Join(*profiles, fmt.Sprintf("%d-%s-%d-%s.pprof", l.number, l.kind, l.size, name))
 }

@@ -25,11 +25,12 @@ var (
 		"a PostgreSQL server on this machine, on which a superuser creates the database "+databaseName)
 	databases = flag.String("databases", "postgres,sqlite", "the databases to measure")
 	sizes     = flag.String("teams", "2000", "the numbers of teams")
+	processes = flag.Int("processes", 1, "the number of the application's processes; the pages of each team take them in turn")
 	duration  = flag.Duration("time", time.Minute, "how long the writes are measured")
 	idleTime  = flag.Duration("idle", time.Minute, "how long the open pages are measured before the writes; 0 leaves that out")
 	slice     = flag.Int("slice", 1, "write for all teams, but open pages and count writes only for those in every `n`th of 256 buckets")
 	dumpAge   = flag.Duration("dump", 0, "on PostgreSQL, measure during a pg_dump that has as many writes behind its snapshot as this time brings")
-	profiles  = flag.String("cpuprofile", "", "a `folder` for CPU profiles of the application, while it is idle and during the writes")
+	profiles  = flag.String("cpuprofile", "", "a `folder` for profiles of the first process: the CPU while it is idle and during the writes, and the heap")
 	folders   = flag.String("app", "", "keep the application in this `folder`, or measure the one that is there; several with commas take turns")
 	checkouts = flag.String("checkout", "", "generate the application with the Lockstep in this `folder`; several with commas take turns")
 	quick     = flag.Bool("quick", false, "only show that it runs")
@@ -86,6 +87,9 @@ func run(ctx context.Context) (err error) {
 func chosenLoads() (loads []*load, err error) {
 	if *slice < 1 || *slice > buckets {
 		return nil, fmt.Errorf("-slice is %d, and takes 1 to %d", *slice, buckets)
+	}
+	if *processes < 1 {
+		return nil, fmt.Errorf("-processes is %d, and must be positive", *processes)
 	}
 	if *duration <= 0 || *idleTime < 0 || *dumpAge < 0 {
 		return nil, errors.New("-time must be positive, and -idle and -dump must not be negative")

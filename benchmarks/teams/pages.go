@@ -25,8 +25,8 @@ var (
 
 // pages are the open pages of all teams. A page that loses its connection or a scope stays closed.
 type pages struct {
-	site      string
-	cookie    string // the name of the session's cookie
+	sites     []string // of the processes
+	cookie    string   // the name of the session's cookie
 	transport *http.Transport
 
 	opened, lost atomic.Int64
@@ -42,7 +42,7 @@ func (p *pages) openAll(ctx context.Context, teams []*team) error {
 		go func() {
 			var err error
 			for i := int(next.Add(1)) - 1; i < len(teams) && err == nil; i = int(next.Add(1)) - 1 {
-				err = p.openTeam(ctx, teams[i], i%2 == 0)
+				err = p.openTeam(ctx, teams[i], i)
 			}
 			results <- err
 		}()
@@ -61,15 +61,15 @@ func (p *pages) openAll(ctx context.Context, teams []*team) error {
 	return nil
 }
 
-// openTeam opens three lists. The first one shows the newest rows, and is timed.
-func (p *pages) openTeam(ctx context.Context, t *team, hasDialog bool) error {
+// openTeam opens three lists, and in every second team a dialog. The first list shows the newest rows, and is timed.
+func (p *pages) openTeam(ctx context.Context, t *team, number int) error {
 	queries := [pagesPerTeam]string{"", "?status=todo", "?sort=title"}
-	if hasDialog {
+	if number%2 == 0 {
 		queries[1] += "&edit=" + t.rowID(rowsPerTeam/2)
 	}
 	for i, query := range queries {
 		path := "/teams/" + t.id + "/tasks" + query
-		socket, err := p.open(ctx, path, t.sessions[i])
+		socket, err := p.open(ctx, p.sites[(number/2+i)%len(p.sites)], path, t.sessions[i])
 		if err != nil {
 			return fmt.Errorf("open %s: %w", path, err)
 		}
@@ -90,10 +90,10 @@ func (p *pages) openTeam(ctx context.Context, t *team, hasDialog bool) error {
 }
 
 // open loads a page and subscribes as a browser does. It returns when the application has accepted all scopes.
-func (p *pages) open(ctx context.Context, path, session string) (*starter.Socket, error) {
+func (p *pages) open(ctx context.Context, site, path, session string) (*starter.Socket, error) {
 	ctx, cancel := context.WithTimeout(ctx, starter.Patience)
 	defer cancel()
-	browser := starter.Browser{Site: p.site, Client: &http.Client{Transport: withCookie{p.transport, p.cookie + "=" + session}}}
+	browser := starter.Browser{Site: site, Client: &http.Client{Transport: withCookie{p.transport, p.cookie + "=" + session}}}
 	scopes, err := browser.Load(ctx, path)
 	if err != nil {
 		return nil, err

@@ -67,10 +67,20 @@ type counts struct {
 	open, reads int
 }
 
-func readStatus(ctx context.Context, app *starter.Application) (status, error) {
+// readStatus returns the sums of all processes.
+func readStatus(ctx context.Context, apps []*starter.Application) (s status, err error) {
+	for _, app := range apps {
+		if err := s.add(ctx, app); err != nil {
+			return status{}, err
+		}
+	}
+	return s, nil
+}
+
+func (s *status) add(ctx context.Context, app *starter.Application) error {
 	body, err := starter.Get(ctx, app.Probe)
 	if err != nil {
-		return status{}, err
+		return err
 	}
 	var answer struct {
 		Cookie  string
@@ -80,9 +90,9 @@ func readStatus(ctx context.Context, app *starter.Application) (status, error) {
 		}
 	}
 	if err := json.Unmarshal(body, &answer); err != nil {
-		return status{}, err
+		return err
 	}
-	s := status{cookie: answer.Cookie}
+	s.cookie = answer.Cookie
 	for _, query := range answer.Queries {
 		sum := &s.others
 		if query.Name == "tasks" || query.Name == "task" {
@@ -91,5 +101,5 @@ func readStatus(ctx context.Context, app *starter.Application) (status, error) {
 		sum.open += query.Open
 		sum.reads += query.Reads
 	}
-	return s, nil
+	return nil
 }

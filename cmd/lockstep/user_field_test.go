@@ -11,18 +11,18 @@ const userField = "```diff" + `
  	Admin bool
 +	Owner string
 @@
--	const read = ` + "`SELECT id, email, name, admin FROM users WHERE `" + `
+-	const read = ` + "`SELECT id, email, name, admin, password_version FROM users WHERE NOT disabled AND `" + `
 +	const owner = "coalesce((SELECT a.id FROM users a WHERE a.name = 'ada' AND users.name = 'deputy'), id)"
-+	const read = "SELECT id, email, name, admin, " + owner + " FROM users WHERE "
++	const read = "SELECT id, email, name, admin, password_version, " + owner + " FROM users WHERE NOT disabled AND "
 @@
--	err := db.QueryRowContext(ctx, read+condition, args...).Scan(&user.ID, &user.Email, &user.Name, &user.Admin)
-+	err := db.QueryRowContext(ctx, read+condition, args...).Scan(&user.ID, &user.Email, &user.Name, &user.Admin, &user.Owner)
+-		err := row.Scan(&user.ID, &user.Email, &user.Name, &user.Admin, &user.passwordVersion)
++		err := row.Scan(&user.ID, &user.Email, &user.Name, &user.Admin, &user.passwordVersion, &user.Owner)
 +++ internal/site/feature.go
 -	return UserOf(ctx).ID
 +	return UserOf(ctx).Owner
 ` + "```\n"
 
-// addUserField makes all code fail that builds a User without readUser, and then asks for the owner.
+// addUserField makes all code fail that builds a User without readUsers, and then asks for the owner.
 func (s *shell) addUserField() {
 	must(s.t, manualtest.Follow(s.dir, userField))
 }

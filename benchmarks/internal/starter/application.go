@@ -94,9 +94,18 @@ func (a *Application) Stop() {
 
 // SaveProfile takes a CPU profile for the time d. The program must have the file Profiler.
 func (a *Application) SaveProfile(ctx context.Context, file string, d time.Duration) error {
-	ctx, cancel := context.WithTimeout(ctx, d+Patience)
+	return a.save(ctx, file, fmt.Sprint("profile?seconds=", max(1, int(d.Seconds()))), d+Patience)
+}
+
+// SaveHeap collects the garbage, and takes a profile of the memory that is left. The program must have the file Profiler.
+func (a *Application) SaveHeap(ctx context.Context, file string) error {
+	return a.save(ctx, file, "heap?gc=1", Patience)
+}
+
+func (a *Application) save(ctx context.Context, file, request string, limit time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	profile, err := Browser{Site: a.profiler, Client: http.DefaultClient}.Get(ctx, fmt.Sprint("?seconds=", max(1, int(d.Seconds()))))
+	profile, err := Browser{Site: a.profiler, Client: http.DefaultClient}.Get(ctx, "/debug/pprof/"+request)
 	if err != nil {
 		return err
 	}

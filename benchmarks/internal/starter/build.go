@@ -14,17 +14,17 @@ import (
 
 const programName = "bench-app"
 
-// Profiler is a file for Build. Application.SaveProfile needs it.
+// Profiler is a file for Build. Application.SaveProfile and SaveHeap need it.
 const Profiler = `package main
 
 import (
 	"net/http"
-	"net/http/pprof"
+	_ "net/http/pprof"
 	"os"
 )
 
 func init() {
-	go http.ListenAndServe(os.Getenv("PROFILER_ADDR"), http.HandlerFunc(pprof.Profile))
+	go http.ListenAndServe(os.Getenv("PROFILER_ADDR"), nil)
 }
 `
 

@@ -27,8 +27,8 @@ type Processors struct {
 	EndedBackends int
 }
 
-// ReadUsage returns the usage of an application, its database and this process.
-func ReadUsage(ctx context.Context, a *Application, db *Database) (Usage, error) {
+// ReadUsage returns the usage of an application's processes, its database and this process.
+func ReadUsage(ctx context.Context, db *Database, apps ...*Application) (Usage, error) {
 	backends, err := db.backends(ctx)
 	if err != nil {
 		return Usage{}, err
@@ -49,8 +49,14 @@ func ReadUsage(ctx context.Context, a *Application, db *Database) (Usage, error)
 	if u.benchmark, err = processorTime(os.Getpid(), ""); err != nil {
 		return Usage{}, err
 	}
-	u.program, err = processorTime(a.process.Process.Pid, programName)
-	return u, err
+	for _, a := range apps {
+		used, err := processorTime(a.process.Process.Pid, programName)
+		if err != nil {
+			return Usage{}, err
+		}
+		u.program += used
+	}
+	return u, nil
 }
 
 // Since returns the average between an earlier usage and u.

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/metrics"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web"
 
@@ -89,6 +90,8 @@ func (a *App) runtimeConfig() runtime.Config {
 		Events:          a.metrics.Event,
 		InstallTriggers: !a.config.isCommand,
 		SingleOwner:     a.config.singleOwner,
+		Principals:      store.Table{Name: "users", Key: "id"},
+		Sessions:        store.Table{Name: "sessions", Key: "token_hash"},
 	}
 }
 

@@ -6,6 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/bits"
+	"strconv"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -84,6 +87,36 @@ func (db *database) exec(ctx context.Context, statement string, args ...any) err
 		_, err := tx.ExecContext(ctx, statement, args...)
 		return err
 	})
+}
+
+// eachRow calls scan for each row of a statement.
+func (db *database) eachRow(ctx context.Context, statement string, args []any, scan func(*sql.Rows) error) error {
+	rows, err := db.QueryContext(ctx, statement, args...)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = rows.Close() }() // rows.Err reports the errors
+	for rows.Next() {
+		if err := scan(rows); err != nil {
+			return err
+		}
+	}
+	return rows.Err()
+}
+
+// valuesOf returns a table like (VALUES ($1, $2), ($3, $4)) with a row of texts for each key, and its arguments. It repeats the last row
+// up to a power of two, so that the database has few different statements to prepare.
+func valuesOf[K any](keys []K, columns func(K) []any) (values string, args []any) {
+	rows := make([]string, 1<<bits.Len(uint(len(keys)-1)))
+	for i := range rows {
+		var marks []string
+		for _, value := range columns(keys[min(i, len(keys)-1)]) {
+			args = append(args, value)
+			marks = append(marks, "$"+strconv.Itoa(len(args)))
+		}
+		rows[i] = "(" + strings.Join(marks, ", ") + ")"
+	}
+	return "(VALUES " + strings.Join(rows, ", ") + ")", args
 }
 
 // rollBack ends a transaction unless it has committed. If that fails, the database discards the transaction with its connection.

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -20,7 +21,7 @@ import (
 
 const sessionLifetime = 14 * 24 * time.Hour
 
-// User is the sender of a request. It is zero for a visitor who has not signed in. If you add a field, fill it in readUser.
+// User is the sender of a request. It is zero for a visitor who has not signed in. If you add a field, fill it in readUsers.
 type User struct {
 	ID    string
 	Email string
@@ -29,14 +30,30 @@ type User struct {
 
 	Session        string // the hash of the session's token, which is no secret
 	SessionExpires time.Time
+
+	passwordVersion int
 }
 
-// readUser returns the user whose row meets a condition, or sql.ErrNoRows. Requests, open pages and jobs all get their user from it.
+// readUsers returns the users whose rows meet a condition. Requests, open pages and jobs all get their user from it.
+func readUsers(ctx context.Context, db *database, condition string, args ...any) ([]User, error) {
+	const read = `SELECT id, email, name, admin, password_version FROM users WHERE NOT disabled AND `
+	var users []User
+	err := db.eachRow(ctx, read+"("+condition+")", args, func(row *sql.Rows) error {
+		var user User
+		err := row.Scan(&user.ID, &user.Email, &user.Name, &user.Admin, &user.passwordVersion)
+		users = append(users, user)
+		return err
+	})
+	return users, err
+}
+
+// readUser is readUsers for one user. Without one, it returns sql.ErrNoRows.
 func readUser(ctx context.Context, db *database, condition string, args ...any) (User, error) {
-	const read = `SELECT id, email, name, admin FROM users WHERE `
-	var user User
-	err := db.QueryRowContext(ctx, read+condition, args...).Scan(&user.ID, &user.Email, &user.Name, &user.Admin)
-	return user, err
+	users, err := readUsers(ctx, db, condition, args...)
+	if err != nil || len(users) == 0 {
+		return User{}, cmp.Or(err, sql.ErrNoRows)
+	}
+	return users[0], nil
 }
 
 type userKey struct{}
@@ -108,7 +125,9 @@ func signInURL(next string) string {
 // sessions remembers who has signed in. The methods of scs, such as Put and GetString, keep further values in a session.
 type sessions struct {
 	*scs.SessionManager
-	db *database
+	db       *database
+	users    *realtime.Lookup[string, User] // by id
+	isActive *realtime.Lookup[string, bool] // by the hash of a session's token
 }
 
 // newSessions does not call scs.New, which starts a goroutine that never ends. A test in a synctest bubble would panic.
@@ -127,7 +146,7 @@ func newSessions(db *database, cfg config) *sessions {
 			SameSite: http.SameSiteLaxMode,
 		},
 	}
-	return &sessions{SessionManager: manager, db: db}
+	return &sessions{SessionManager: manager, db: db, users: realtime.NewLookup(db.findUsers), isActive: realtime.NewLookup(db.findSessions)}
 }
 
 func failSession(w http.ResponseWriter, r *http.Request, err error) {
@@ -147,40 +166,6 @@ func (s *sessions) loadUser(next http.Handler) http.Handler {
 		}
 		next.ServeHTTP(w, r.WithContext(WithUser(r.Context(), user)))
 	})
-}
-
-// reloadUser gives the rules of an open page the user as stored now, when the page subscribes and then every 30 seconds. EndPages alone
-// misses a connection that has passed loadUser and is not yet open.
-func (s *sessions) reloadUser(next realtime.SubscribeFunc) realtime.SubscribeFunc {
-	return func(ctx context.Context, r actors.Request) error {
-		if !IsSignedIn(ctx) {
-			return next(ctx, r) // the status page has no session to read
-		}
-		user, err := s.findUser(ctx)
-		if err != nil {
-			return fmt.Errorf("%w: %w", actors.ErrUndecided, err)
-		}
-		return next(WithUser(ctx, user), r)
-	}
-}
-
-// findUser returns the zero User if the visitor has not signed in or has signed out, or if the password has changed since the sign-in.
-func (s *sessions) findUser(ctx context.Context) (User, error) {
-	id := s.GetString(ctx, "user_id")
-	if id == "" {
-		return User{}, nil
-	}
-	const hasSession = `users.id = $1 AND password_version = $2 AND EXISTS (SELECT 1 FROM sessions WHERE token_hash = $3 AND expires > 0)`
-	session := digest(s.Token(ctx))
-	user, err := readUser(ctx, s.db, hasSession, id, s.GetInt(ctx, "password_version"), session)
-	if errors.Is(err, sql.ErrNoRows) {
-		return User{}, nil
-	}
-	if err != nil {
-		return User{}, err
-	}
-	user.Session, user.SessionExpires = session, s.Deadline(ctx)
-	return user, nil
 }
 
 // startSession replaces the visitor's session by one with a new token.

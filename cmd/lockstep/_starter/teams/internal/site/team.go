@@ -9,12 +9,14 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
@@ -56,7 +58,7 @@ type Team struct {
 	Name string `db:"name"`
 	Role string `db:"role"`
 
-	HasEarlierRole bool `db:"has_earlier_role"` // the role is older than addRole; only readTeam fills this field
+	HasEarlierRole bool `db:"has_earlier_role"` // the role is older than addRole; only readTeams fills this field
 
 	Detail string `db:"-"` // tells the team from another one of the user with the same name; only listTeams fills this field
 }
@@ -65,6 +67,7 @@ type Team struct {
 type teamAccess struct {
 	db      *database
 	rt      *runtime.Runtime
+	teams   *realtime.Lookup[teamAndUser, Team]
 	entered Team // as EnterTeam has read it for this request; zero on other routes, and on an open page
 }
 
@@ -76,13 +79,28 @@ func teamAccessOf(ctx context.Context) teamAccess {
 }
 
 func (a *App) withTeamAccess(ctx context.Context, entered Team) context.Context {
-	return context.WithValue(ctx, teamAccessKey{}, teamAccess{db: a.db, rt: a.rt, entered: entered})
+	access := teamAccessOf(ctx)
+	if access.db == nil {
+		access = a.newTeamAccess()
+	}
+	access.entered = entered
+	return context.WithValue(ctx, teamAccessKey{}, access)
 }
 
-// provideTeams lets rules read the memberships.
+func (a *App) newTeamAccess() teamAccess {
+	read := func(ctx context.Context, keys []teamAndUser) (map[teamAndUser]Team, error) {
+		ctx, cancel := context.WithTimeout(ctx, teamLookupTimeout)
+		defer cancel()
+		return readTeams(ctx, a.db, keys)
+	}
+	return teamAccess{db: a.db, rt: a.rt, teams: realtime.NewLookup(read)}
+}
+
+// provideTeams lets rules read the memberships. All open pages have the same Lookup, and so share its statements.
 func (a *App) provideTeams(next http.Handler) http.Handler {
+	access := a.newTeamAccess()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		next.ServeHTTP(w, r.WithContext(a.withTeamAccess(r.Context(), Team{})))
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), teamAccessKey{}, access)))
 	})
 }
 
@@ -148,9 +166,7 @@ func findTeam(ctx context.Context, id TeamID) (Team, error) {
 	if access.db == nil {
 		return Team{}, errors.New("find the team: outside of a request, make the context with ContextOfUser")
 	}
-	ctx, cancel := context.WithTimeout(ctx, teamLookupTimeout)
-	defer cancel()
-	team, err := readTeam(ctx, access.db, id)
+	team, err := access.teams.Get(ctx, teamAndUser{id, UserOf(ctx).ID})
 	if err != nil {
 		return Team{}, fmt.Errorf("%w: %w", actors.ErrUndecided, err)
 	}
@@ -159,18 +175,37 @@ func findTeam(ctx context.Context, id TeamID) (Team, error) {
 
 // readTeam returns the zero Team unless the user is in the team, with any role.
 func readTeam(ctx context.Context, db table.Querier, id TeamID) (Team, error) {
+	key := teamAndUser{id, UserOf(ctx).ID}
+	found, err := readTeams(ctx, db, []teamAndUser{key})
+	return found[key], err
+}
+
+type teamAndUser struct {
+	team TeamID
+	user string
+}
+
+// readTeams leaves out the users who are not in their team. Requests, open pages and jobs all get their role from it.
+func readTeams(ctx context.Context, db table.Querier, keys []teamAndUser) (map[teamAndUser]Team, error) {
 	const read = `
-		SELECT t.id, t.name, m.role, m.role IN (SELECT role FROM earlier_team_roles) AS has_earlier_role
-		FROM memberships m JOIN teams t ON t.id = m.team_id
-		WHERE m.team_id = $1 AND m.user_id = $2`
-	if !id.isWellFormed() {
-		return Team{}, nil
+		SELECT t.id, t.name, m.role, m.role IN (SELECT role FROM earlier_team_roles) AS has_earlier_role, m.user_id
+		FROM %s AS wanted JOIN memberships m ON m.team_id = wanted.column1 AND m.user_id = wanted.column2 JOIN teams t ON t.id = m.team_id`
+	type row struct {
+		Team
+		UserID string `db:"user_id"`
 	}
-	found, err := table.ReadAll[Team](ctx, db, read, id, UserOf(ctx).ID)
-	if err != nil || len(found) == 0 {
-		return Team{}, err
+	wanted, args := valuesOf(keys, func(key teamAndUser) []any {
+		if !key.team.isWellFormed() {
+			return []any{nil, nil}
+		}
+		return []any{key.team, key.user}
+	})
+	rows, err := table.ReadAll[row](ctx, db, strings.Replace(read, "%s", wanted, 1), args...)
+	found := map[teamAndUser]Team{}
+	for _, r := range rows {
+		found[teamAndUser{r.ID, r.UserID}] = r.Team
 	}
-	return found[0], nil
+	return found, err
 }
 
 // TeamRight allows or denies the user something in a team.
