@@ -82,7 +82,7 @@ func (w *work) runAction(ctx context.Context, c writes.Action) error {
 	if _, err := w.exec(actionSavepoint); err != nil {
 		return err
 	}
-	loan, err := lend.Open(limited, writer.dc)
+	loan, err := lend.Open(limited, writer.forApplication())
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,8 @@ type conn struct {
 	stmts []driver.Stmt
 	count *atomic.Int64
 
-	cache *rowCache // that its last transaction has left, or nil
+	cache    *rowCache // that its last transaction has left, or nil
+	compiled *compiled // nil before the first loan
 
 	args []driver.NamedValue
 	row  []driver.Value
@@ -43,6 +44,7 @@ func newConn(dc driver.Conn, texts []string, count *atomic.Int64) *conn {
 
 // close finalizes the statements. It leaves the connection open.
 func (c *conn) close() {
+	c.compiled.dropAll()
 	for i, st := range c.stmts {
 		if st != nil {
 			st.Close()

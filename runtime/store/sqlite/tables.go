@@ -80,7 +80,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 		}
 		defer interruptAfter(ctx, c.dc)()
 		queries := lend.Queries{}
-		failed = lend.Read(ctx, c.dc, queries, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
+		failed = lend.Read(ctx, c.forApplication(), queries, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
 		if failed != nil || !r.FindTables {
 			return nil
 		}
