@@ -62,8 +62,10 @@ func (a *access) follow(ctx context.Context, actor actors.Address) (context.Cont
 func (a *access) beginCheck(ctx context.Context, actor actors.Address) (context.Context, *rule.Check, error) {
 	var seen seenByPolicies
 	err := a.ask(context.WithValue(ctx, seenKey{}, &seen), actors.Request{Type: actor.Type, ID: actor.ID}, a.subscribe)
+	check := seen.check
+	seen.check = nil // the context lives as long as the subscription
 	if !a.wrapped {
-		return ctx, seen.check, err
+		return ctx, check, err
 	}
 	if err == nil && seen.ctx == nil {
 		err = errors.New("middleware of Config.Subscribe must pass on a context that is made from its own")
@@ -74,7 +76,7 @@ func (a *access) beginCheck(ctx context.Context, actor actors.Address) (context.
 	if err != nil {
 		return nil, nil, err
 	}
-	return withValues{ctx, context.WithoutCancel(seen.ctx)}, seen.check, nil
+	return withValues{ctx, context.WithoutCancel(seen.ctx)}, check, nil
 }
 
 // query asks whether the viewer in ctx may see a component or value. The check may be nil.

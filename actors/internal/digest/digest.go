@@ -10,6 +10,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"sync"
 	"time"
 )
 
@@ -18,9 +19,14 @@ import (
 // a lock, or more than maxReferences references.
 func Of(v any) (sum string, ok bool) {
 	e := encoder{visiting: map[reference]int{}, shared: map[reflect.Type]bool{}}
-	hash := sha256.Sum256(e.append(nil, reflect.ValueOf(v)))
+	buffer := buffers.Get().(*[]byte)
+	defer buffers.Put(buffer)
+	*buffer = e.append((*buffer)[:0], reflect.ValueOf(v))
+	hash := sha256.Sum256(*buffer)
 	return base64.RawURLEncoding.EncodeToString(hash[:16]), !e.opaque
 }
+
+var buffers = sync.Pool{New: func() any { return new([]byte) }}
 
 // maxReferences limits the work for rows that refer to each other, where the number of paths grows exponentially.
 const maxReferences = 200_000
@@ -67,8 +73,8 @@ func (e *encoder) append(to []byte, v reflect.Value) []byte {
 	case v.CanComplex():
 		return appendFloat(appendFloat(to, real(v.Complex())), imag(v.Complex()))
 	case kind == reflect.Struct:
-		for _, field := range v.Fields() {
-			to = e.append(to, field)
+		for i := range v.NumField() { // Fields would allocate the description of each field
+			to = e.append(to, v.Field(i))
 		}
 		return to
 	case kind == reflect.Array:

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// deadlineContext behaves like the result of context.WithDeadline, but creates that only when it is asked whether it has ended. Most
-// policies and components never ask, and so cost neither a timer nor an entry in the parent.
+// deadlineContext behaves like the result of context.WithDeadline, but creates that only when something waits for its end. Most
+// policies and components never do, and so cost neither a timer nor an entry in the parent.
 type deadlineContext struct {
 	parent   context.Context
 	deadline time.Time
@@ -27,7 +27,15 @@ func (c *deadlineContext) Deadline() (time.Time, bool) {
 
 func (c *deadlineContext) Done() <-chan struct{} { return c.start().Done() }
 
-func (c *deadlineContext) Err() error { return c.start().Err() }
+func (c *deadlineContext) Err() error {
+	c.mu.Lock()
+	isUnused := c.inner == nil && !c.ended
+	c.mu.Unlock()
+	if isUnused && c.parent.Err() == nil && time.Now().Before(c.deadline) {
+		return nil
+	}
+	return c.start().Err()
+}
 
 // Value asks the inner context if there is one, because package context finds the cause and the list of children through a value. It
 // calls Done or Err first.

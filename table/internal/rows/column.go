@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
@@ -162,11 +163,27 @@ func (c column) argument(row any) any {
 	return field.Interface()
 }
 
+// scanBuffer is the memory for one call of scan, which is more than that of its row.
+type scanBuffer struct {
+	targets  []any
+	texts    []sql.NullString
+	optional []reflect.Value
+}
+
+var scanBuffers = sync.Pool{New: func() any { return new(scanBuffer) }}
+
+// zeroed returns n zero values in the memory of a buffer.
+func zeroed[T any](buffer *[]T, n int) []T {
+	*buffer = append((*buffer)[:0], make([]T, n)...)
+	return *buffer
+}
+
 // scan reads the current row of a result, which has these columns. It reads NULL into a string as "". An expression is NULL if it
 // reads a row that the viewer does not see, so a field of any type keeps its zero value then.
 func scan(result *sql.Rows, columns []column, row any) error {
-	targets := make([]any, len(columns))
-	texts, optional := make([]sql.NullString, len(columns)), make([]reflect.Value, len(columns))
+	s := scanBuffers.Get().(*scanBuffer)
+	defer scanBuffers.Put(s)
+	targets, texts, optional := zeroed(&s.targets, len(columns)), zeroed(&s.texts, len(columns)), zeroed(&s.optional, len(columns))
 	for i, c := range columns {
 		targets[i] = c.in(row).Addr().Interface()
 		if file, isFile := targets[i].(*actors.File); isFile {

@@ -146,7 +146,14 @@ func (q *Query) Page(ctx context.Context, tx *sql.Tx, number int, into any) (Pos
 	shown.sql.Order = cmp.Or(q.sql.Order, q.table.orderBy(""))
 	onlyIDs := shown.sql
 	onlyIDs.Select = onlyIDs.ID
-	ids, err := statement.Values[any](ctx, tx, onlyIDs, statement.Limit(counted+1, skipped))
+	ids, found := make([]any, 0, rowsPerPage), 0
+	err := onlyIDs.Each(ctx, tx, statement.Limit(counted+1, skipped), func(result *sql.Rows) error {
+		if found++; found > rowsPerPage {
+			return nil
+		}
+		ids = append(ids, nil)
+		return result.Scan(&ids[found-1])
+	})
 	if err != nil {
 		return Position{}, err
 	}
@@ -157,11 +164,11 @@ func (q *Query) Page(ctx context.Context, tx *sql.Tx, number int, into any) (Pos
 		}
 		return q.Page(ctx, tx, min(last, number-1), into)
 	}
-	at := Position{Number: number, PerPage: rowsPerPage, Total: skipped + min(len(ids), counted), HasMore: len(ids) > counted}
+	at := Position{Number: number, PerPage: rowsPerPage, Total: skipped + min(found, counted), HasMore: found > counted}
 	if len(ids) == 0 {
 		return at, nil
 	}
-	ids = ids[:min(len(ids), rowsPerPage)]
+	reflect.ValueOf(into).Elem().Grow(len(ids)) // an open page keeps the slice
 	shown.sql.WhereID(ids)
 	return at, shown.sql.Each(ctx, tx, statement.Limit(len(ids), 0), func(result *sql.Rows) error { return scanAppend(result, q.table.columns, into) })
 }
