@@ -20,7 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
-var scopeAttributes = regexp.MustCompile(`data-ls-scope="([^"]+)"(?:[^>]* data-ls-version="([^"]*)")?`)
+var scopeAttributes = regexp.MustCompile(`data-ls-scope="([^"]+)"(?:[^>]* data-ls-version="([^"]*)")?[^>]*`)
 
 // Browser sends the requests of one visitor. It runs no scripts, and applies no updates.
 type Browser struct {
@@ -86,7 +86,7 @@ func (b Browser) fetch(ctx context.Context, method, path, json string) ([]byte, 
 	return io.ReadAll(response.Body)
 }
 
-// Load loads a page, and returns its scopes with their versions.
+// Load loads a page, and returns its scopes with their versions. It leaves out those that wait until they are visible, as in a closed menu.
 func (b Browser) Load(ctx context.Context, path string) ([]wire.Subscribe, error) {
 	html, err := b.Get(ctx, path)
 	if err != nil {
@@ -94,7 +94,9 @@ func (b Browser) Load(ctx context.Context, path string) ([]wire.Subscribe, error
 	}
 	var scopes []wire.Subscribe
 	for i, found := range scopeAttributes.FindAllSubmatch(html, -1) {
-		scopes = append(scopes, wire.Subscribe{Scope: fmt.Sprint("s", i), Token: string(found[1]), Version: string(found[2])})
+		if !bytes.Contains(found[0], []byte(`data-ls-lazy="visible"`)) {
+			scopes = append(scopes, wire.Subscribe{Scope: fmt.Sprint("s", i), Token: string(found[1]), Version: string(found[2])})
+		}
 	}
 	if len(scopes) == 0 {
 		return nil, fmt.Errorf("%s is not live", path)
