@@ -5,20 +5,22 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
-// clocks are the times at which something happens to a page. They share one timer, because there can be many pages.
+// clocks are the times at which something happens to a page. They share one alarm, because there can be many pages.
 type clocks struct {
 	mu      sync.Mutex
-	timer   *time.Timer // nil before start and after stop
-	heard   time.Time   // when the client last sent something
-	working bool        // a command is carried out, and meanwhile nothing is read
-	beat    time.Time   // of the next heartbeat
-	retry   time.Time   // of components that could not be rendered
-	expires time.Time   // of the connection
+	alarm   alarms.Alarm[*page]
+	running bool      // after start and before stop
+	heard   time.Time // when the client last sent something
+	working bool      // a command is carried out, and meanwhile nothing is read
+	beat    time.Time // of the next heartbeat
+	retry   time.Time // of components that could not be rendered
+	expires time.Time // of the connection
 }
 
 // startClocks starts the heartbeats of a page.
@@ -28,7 +30,7 @@ func (p *page) startClocks() {
 	defer c.mu.Unlock()
 	c.heard = now
 	if cfg.Heartbeat > 0 {
-		c.beat = now.Add(cfg.Heartbeat)
+		c.beat = p.hub.nextBeat(now)
 	}
 	if cfg.Renew > 0 {
 		c.expires = now.Add(cfg.Renew - cfg.Renew/5 + rand.N(2*cfg.Renew/5))
@@ -36,30 +38,37 @@ func (p *page) startClocks() {
 	if e := p.who.Expires; !e.IsZero() && (c.expires.IsZero() || e.Before(c.expires)) {
 		c.expires = e
 	}
-	c.timer = time.AfterFunc(time.Hour, p.tick)
-	c.arm(now)
+	c.running = true
+	p.setAlarm()
 }
 
-// arm sets the timer to the next of the times; c.mu is held.
-func (c *clocks) arm(now time.Time) {
+// beatsPerHeartbeat is the number of times within Config.Heartbeat at which pages get their pings, so that the hub sleeps in between.
+const beatsPerHeartbeat = 15
+
+func (h *Hub) nextBeat(now time.Time) time.Time {
+	return h.ticks.Round(now.Add(h.cfg.Heartbeat), h.cfg.Heartbeat/beatsPerHeartbeat)
+}
+
+// setAlarm sets the alarm to the next of the times; clocks.mu is held.
+func (p *page) setAlarm() {
+	c := &p.clocks
 	var next time.Time
 	for _, at := range []time.Time{c.beat, c.retry, c.expires} {
 		if !at.IsZero() && (next.IsZero() || at.Before(next)) {
 			next = at
 		}
 	}
-	if c.timer != nil && !next.IsZero() {
-		c.timer.Reset(next.Sub(now))
+	if c.running && !next.IsZero() {
+		p.hub.ticks.Set(&c.alarm, p, next)
 	}
 }
 
-func (c *clocks) stop() {
+func (p *page) stopClocks() {
+	c := &p.clocks
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.timer != nil {
-		c.timer.Stop()
-		c.timer = nil
-	}
+	c.running = false
+	p.hub.ticks.Cancel(&c.alarm)
 }
 
 // hear notes that the client sent something, and whether the hub begins to work on it.
@@ -69,12 +78,13 @@ func (c *clocks) hear(working bool) {
 	c.heard, c.working = time.Now(), working
 }
 
-func (c *clocks) retryAt(at time.Time) {
+func (p *page) retryAt(at time.Time) {
+	c := &p.clocks
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.retry.IsZero() || at.Before(c.retry) {
 		c.retry = at
-		c.arm(time.Now())
+		p.setAlarm()
 	}
 }
 
@@ -84,7 +94,7 @@ var ping = socket.NewFrame(wire.Encode(wire.Frame{Type: "ping"}))
 func (p *page) tick() {
 	cfg, c, now := &p.hub.cfg, &p.clocks, time.Now()
 	c.mu.Lock()
-	if c.timer == nil {
+	if !c.running {
 		c.mu.Unlock()
 		return
 	}
@@ -92,12 +102,14 @@ func (p *page) tick() {
 	beat, retry, expired := due(c.beat), due(c.retry), due(c.expires)
 	silent := beat && !c.working && now.Sub(c.heard) > cfg.Heartbeat*3/2
 	if beat {
-		c.beat = now.Add(cfg.Heartbeat)
+		c.beat = p.hub.nextBeat(now)
 	}
 	if retry {
 		c.retry = time.Time{}
 	}
-	c.arm(now)
+	if !expired {
+		p.setAlarm()
+	}
 	c.mu.Unlock()
 	switch {
 	case expired:

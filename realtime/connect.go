@@ -45,7 +45,7 @@ func (h *Hub) newPage(r *http.Request) *page {
 // connect gives the page its connection.
 func (p *page) connect(r *http.Request, t outbox.Transport) {
 	viewer := rule.AsVisitor(p.hub.cfg.Detach(p.hub.cfg.ViewerContext(r)))
-	ctx, cancel := context.WithCancel(p.lookups.Context(context.WithoutCancel(viewer)))
+	ctx, cancel := context.WithCancel(p.checks.lookups.Context(context.WithoutCancel(viewer)))
 	p.ctx, p.transport = ctx, t
 	p.out = outbox.New(&p.hub.outbox, t, cancel)
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
@@ -29,7 +30,8 @@ type Hub struct {
 	topics  *topic.Topics
 	clients clients
 	revoked revocations
-	rounds  rounds
+	rounds  *alarms.Queue[*page] // of checks
+	ticks   *alarms.Queue[*page] // of clocks
 	polls   polls
 	outbox  outbox.Config
 	hello   *socket.Frame
@@ -71,7 +73,12 @@ func newHub(c Config, o origin.Set) *Hub {
 	})
 	h.outbox = outbox.Config{MaxPending: c.MaxPending, Stall: c.WriteStall, Go: h.workers.Go, Logger: c.Logger, Metrics: c.Metrics}
 	h.clients.cfg = &h.cfg
-	h.rounds.planned = map[time.Duration]*round{}
+	h.rounds = alarms.New(func(pages []*page) { h.workers.Go(func() { h.checkRound(pages) }) })
+	h.ticks = alarms.New(func(pages []*page) {
+		for _, p := range pages {
+			p.tick()
+		}
+	})
 	h.revoked.wake = make(chan struct{}, 1)
 	heartbeat := c.Heartbeat
 	if heartbeat < 0 {

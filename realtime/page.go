@@ -13,7 +13,6 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
-	"github.com/lockstep-go/lockstep/realtime/internal/preload"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -49,9 +48,7 @@ type page struct {
 	issued    atomic.Int64 // the last result of issueTime in Unix nanoseconds, or 0
 	tasks     tasks
 	clocks    clocks
-	round     *round // of its next check, or nil; guarded by rounds.mu
-	lookups   preload.Log
-	unfollow  func() // ends followIdentity; may be nil
+	checks    checks
 	notes     notes
 	reads     sync.WaitGroup // of live queries for scopes that are not answered yet, and of syncs
 	afterRead turn           // lets one of those scopes, or one lazy scope, at a time wait for the hub; nil before the first
@@ -257,7 +254,7 @@ func (p *page) flush() {
 // close ends all subscriptions. The connection has ended.
 func (p *page) close() {
 	p.out.End(outbox.Ending{})
-	p.clocks.stop()
+	p.stopClocks()
 	p.stopChecks()
 	p.turn.Lock()
 	defer p.turn.Unlock()

@@ -127,7 +127,7 @@ func (p *page) planRetry(v *viewing, place *topic.Place, err error) {
 	b := p.failing[key]
 	b.Failed(time.Now())
 	p.notes.failed(key, err, b.At)
-	p.clocks.retryAt(b.At)
+	p.retryAt(b.At)
 }
 
 // retry renders the components again whose time has come.
@@ -137,7 +137,7 @@ func (p *page) retry() {
 	now := time.Now()
 	for o, b := range p.failing {
 		if b.At.After(now) {
-			p.clocks.retryAt(b.At)
+			p.retryAt(b.At)
 		} else {
 			p.Render(o.actor.Subscription, o.place)
 		}

@@ -74,7 +74,7 @@ func (p *page) deny(v *viewing, cause string, err error) {
 	p.hub.cfg.Metrics.Count(CountDenied, cause, 1)
 	p.endViewing(v, refusalFor(err))
 	if len(p.actors) > 0 && refusalFor(err) == wire.Denied {
-		p.checkSoon(false)
+		p.checkSoon()
 	}
 }
 

@@ -378,7 +378,7 @@ func (p *page) renderScope(r *request, a *topic.Answer) wire.Reason {
 		case err != nil:
 			a.Failed = append(a.Failed, place)
 		case h != nil && !current && a.Earlier == nil:
-			h.JSON() // here, and not under the topic's lock
+			h.Encode() // here, and not under the topic's lock
 		}
 		a.HTML[i] = h
 	}

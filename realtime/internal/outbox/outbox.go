@@ -117,6 +117,13 @@ func (o *Outbox) Reply(f *socket.Frame) {
 	}
 }
 
+// IsWaiting reports whether a slot has a frame, which an update would replace.
+func (o *Outbox) IsWaiting(s *Slot) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return s.frame != nil
+}
+
 // Update queues the frame that next returns. If replacing is set, the frame takes the place of one that the page will never get. If more
 // waits than the limit allows, the connection ends; the page then returns and gets the current state.
 func (o *Outbox) Update(s *Slot, next func(replacing bool) *socket.Frame) {

@@ -57,7 +57,7 @@ func (f *Frame) Compressed() *Frame {
 func deflate(text []byte, spans []Span) []byte {
 	size := len(text) + storedHeader
 	for _, s := range spans {
-		s.Part.once.Do(func() { s.Part.blocks = compress(text[s.Start:s.End]) })
+		s.Part.once.Do(func() { s.Part.blocks = Compress(text[s.Start:s.End]) })
 		size += storedHeader + len(s.Part.blocks) - (s.End - s.Start)
 	}
 	stream, done := make([]byte, 0, size), 0
@@ -91,8 +91,8 @@ var compressors = sync.Pool{New: func() any {
 	return w
 }}
 
-// compress returns the blocks of a Part.
-func compress(text []byte) []byte {
+// Compress returns blocks of DEFLATE with a text, as a Part has them.
+func Compress(text []byte) []byte {
 	w := compressors.Get().(*flate.Writer)
 	defer compressors.Put(w)
 	var blocks bytes.Buffer

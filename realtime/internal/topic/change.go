@@ -1,9 +1,7 @@
 package topic
 
 import (
-	"runtime"
 	"slices"
-	"sync/atomic"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
@@ -39,7 +37,7 @@ func (h *HTML) deliveryTo(base *content, client Client, isFramed bool, budget *t
 	var d delivery
 	switch {
 	case base == nil:
-	case h.list == nil && client.Differences && isFramed && base.text != "":
+	case h.list == nil && client.Differences && isFramed && base.text != nil:
 		d = h.differenceFrom(base)
 	case h.list != nil && client.ListChanges && base.list != nil && base.list.SameFrame(h.list):
 		d = h.listChangeFrom(base, client, isFramed, budget)
@@ -47,23 +45,25 @@ func (h *HTML) deliveryTo(base *content, client Client, isFramed bool, budget *t
 	if d.frame != nil {
 		return d
 	}
-	if h.whole == nil {
-		payload := wire.AppendFragment(nil, h.instance, wire.Rev(h.revision), h.target.Name, h.JSON())
-		h.whole = socket.NewFrame(payload, h.appendSpan(nil, payload)...)
+	e := h.encoded()
+	if e.whole == nil {
+		payload := wire.AppendFragment(nil, h.instance, wire.Rev(h.revision), h.target.Name, e.json)
+		e.whole = socket.NewFrame(payload, e.appendSpan(nil, payload)...)
 	}
-	return delivery{h.whole, h.content}
+	return delivery{e.whole, h.content}
 }
 
 // shared returns the delivery for all pages that show base and have one variant. The first of them creates it.
 func (h *HTML) shared(base *content, v variant, create func(*change) delivery) delivery {
-	i := slices.IndexFunc(h.changes, func(c *change) bool { return c.sum == base.sum })
+	e := h.frames()
+	i := slices.IndexFunc(e.changes, func(c *change) bool { return c.sum == base.sum })
 	if i < 0 {
-		if len(h.changes) == maxChanges {
+		if len(e.changes) == maxChanges {
 			return delivery{}
 		}
-		i, h.changes = len(h.changes), append(h.changes, &change{sum: base.sum, frames: map[variant]delivery{}})
+		i, e.changes = len(e.changes), append(e.changes, &change{sum: base.sum, frames: map[variant]delivery{}})
 	}
-	c := h.changes[i]
+	c := e.changes[i]
 	d, exists := c.frames[v]
 	if !exists {
 		d = create(c)
@@ -75,7 +75,7 @@ func (h *HTML) shared(base *content, v variant, create func(*change) delivery) d
 // differenceFrom returns the difference from the text of base.
 func (h *HTML) differenceFrom(base *content) delivery {
 	return h.shared(base, variant{}, func(*change) delivery {
-		payload := delta.Frame(h.target.Name, string(wire.Rev(h.revision)), base.text, h.fragment.HTML)
+		payload := delta.Frame(h.target.Name, string(wire.Rev(h.revision)), base.text.String(), h.fragment.HTML)
 		if payload == nil {
 			return delivery{}
 		}
@@ -110,27 +110,4 @@ func (h *HTML) listChangeFrom(base *content, client Client, isFramed bool, budge
 		}
 		return delivery{socket.NewFrame(payload, spans...), h.with(after)}
 	})
-}
-
-// maxTextBytes limits the HTML that a hub keeps in order to send differences. Pages whose text it has not kept get whole HTML.
-const maxTextBytes = 64 << 20
-
-// textBudget counts the bytes of those texts. The garbage collector knows when the last page has stopped showing one.
-type textBudget struct{ used atomic.Int64 }
-
-// admit reports whether the budget has room for a text, and then counts it for as long as its owner exists.
-func admit[T any](b *textBudget, owner *T, size int) bool {
-	if b.used.Add(int64(size)) > maxTextBytes {
-		b.used.Add(-int64(size))
-		return false
-	}
-	runtime.AddCleanup(owner, func(size int) { b.used.Add(-int64(size)) }, size)
-	return true
-}
-
-// keep makes the content of h remember its text, if the budget allows it; Topic.mu is held.
-func (b *textBudget) keep(h *HTML) {
-	if size := len(h.fragment.HTML); h.text == "" && size > 0 && size <= delta.MaxText && admit(b, h.content, size) {
-		h.text = h.fragment.HTML
-	}
 }

@@ -25,7 +25,7 @@
 // asked the policies after that revision, so no HTML of the newer one can reach it (rights.go).
 //
 // A hub keeps at most 64 MiB of HTML to make differences from. Other updates are whole. Items of lists that all viewers share do not count,
-// because the newest view has their HTML anyway.
+// because the newest view has their HTML anyway. Two seconds after an update, a topic keeps only one compressed copy of other HTML (tidy.go).
 //
 // A page that polls has a new subscription for each poll. A [Record] carries what its places show from one to the next.
 //

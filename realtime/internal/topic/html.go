@@ -3,10 +3,9 @@ package topic
 import (
 	"hash/maphash"
 	"slices"
-	"sync"
+	"sync/atomic"
 
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
-	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -19,13 +18,7 @@ type HTML struct {
 	fragment wire.Fragment
 	isEmpty  bool // it stands for HTML that the viewer may not see
 
-	encode sync.Once
-	json   []byte
-	part   *socket.Part // json in its compressed form; nil if it is sent as it is
-
-	// Guarded by Topic.mu.
-	whole   *socket.Frame
-	changes []*change
+	encoding atomic.Pointer[encoding] // nil until it is needed, and after Topic.tidy
 }
 
 // content is what the hub remembers of HTML that a page shows. Topic.mu guards it.
@@ -33,7 +26,7 @@ type content struct {
 	sum     uint64         // 0 if the HTML is unknown
 	list    *lists.Version // nil unless the HTML is a list whose items are known
 	items   *lists.Texts   // nil unless the list came in a change, which the next one can refer to
-	text    string         // "" unless a page can get a difference from it
+	text    *text          // nil unless a page can get a difference from it
 	nesting *nesting
 }
 
@@ -143,35 +136,3 @@ func (h *HTML) Operations() []string {
 
 // Refused returns the operations that the Query policy refused while HTML for one viewer was rendered.
 func (h *HTML) Refused() []string { return h.fragment.Refused }
-
-// JSON returns the HTML as a JSON string. Only the first call encodes it.
-func (h *HTML) JSON() []byte {
-	h.encode.Do(func() {
-		text := h.fragment.HTML
-		if h.list != nil {
-			text = h.fragment.List.HTML()
-		}
-		h.json = wire.String(text)
-		h.part = h.newPart(h.json)
-	})
-	return h.json
-}
-
-// newPart returns a Part for a text with HTML of the target, or nil if the text must stay uncompressed. That applies to HTML for one
-// viewer: it is the usual place of tokens and values of the session, which a compressed length could reveal, and no other page shares the work.
-func (h *HTML) newPart(text []byte) *socket.Part {
-	if len(text) < socket.MinPart || h.target.Audience == wire.PerViewer {
-		return nil
-	}
-	return new(socket.Part)
-}
-
-// appendSpan appends the span of the HTML, if that is compressed. text ends with the object that wire.AppendPiece or
-// wire.AppendFragment has made of JSON.
-func (h *HTML) appendSpan(spans []socket.Span, text []byte) []socket.Span {
-	if h.part == nil {
-		return spans
-	}
-	end := len(text) - len("}")
-	return append(spans, socket.Span{Part: h.part, Start: end - len(h.json), End: end})
-}

@@ -50,7 +50,7 @@ func (r *Record) Size() int {
 	size := overhead * (1 + len(r.places))
 	for _, p := range r.places {
 		if c := p.shown; c != nil {
-			size += len(c.text) + c.items.Size() + c.list.Size()
+			size += c.text.bytes() + c.items.Size() + c.list.Size()
 		}
 	}
 	return size

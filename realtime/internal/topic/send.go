@@ -67,6 +67,7 @@ func (s *Subscription) send(p *Place, rendered *HTML) {
 		})
 		p.framed, s.sent = s.client.Differences, max(s.sent, h.revision)
 	}
+	s.Topic.noteSent()
 	if p.framed {
 		s.Topic.topics.texts.keep(h)
 	}
@@ -163,8 +164,10 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 	var spans []socket.Span
 	for i, p := range a.Places {
 		if h := a.HTML[i]; h != nil && !isCurrent && !resumes {
-			pieces = wire.AppendPiece(pieces, p.Target.Name, wire.Rev(h.revision), h.JSON())
-			spans = h.appendSpan(spans, pieces)
+			e := h.encoded()
+			pieces = wire.AppendPiece(pieces, p.Target.Name, wire.Rev(h.revision), e.json)
+			spans = e.appendSpan(spans, pieces)
+			t.noteSent()
 		}
 	}
 	if len(pieces) > t.topics.cfg.MaxAnswer {

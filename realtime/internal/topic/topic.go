@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -31,6 +32,9 @@ type Topic struct {
 	late     bool // an answer has left something for the next update, which needs no delay
 	forked   bool // the database lost commits of this instance, so broadcast rows may be of a lost history
 	unread   bool // there is a commit that could not be read
+
+	isUntidy  bool // tidyAlarm is set
+	tidyAlarm alarms.Alarm[*Topic]
 
 	instances map[string]bool // that were seen
 }

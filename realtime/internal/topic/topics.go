@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -50,11 +51,12 @@ type Config struct {
 
 // Topics are the actors that the pages of a hub show.
 type Topics struct {
-	cfg   Config
-	ctx   context.Context // of reads, and of HTML that viewers share: without values, ends with the hub
-	slots chan struct{}   // limits the updates
-	reads reader
-	texts *textBudget
+	cfg    Config
+	ctx    context.Context // of reads, and of HTML that viewers share: without values, ends with the hub
+	slots  chan struct{}   // limits the updates
+	reads  reader
+	texts  *textBudget
+	untidy *alarms.Queue[*Topic] // see noteSent
 
 	restored atomic.Pointer[time.Time] // when a topic last found that the database has lost commits
 
@@ -66,6 +68,11 @@ type Topics struct {
 func New(ctx context.Context, c Config) *Topics {
 	ts := &Topics{cfg: c, ctx: ctx, slots: make(chan struct{}, c.Updates), texts: &textBudget{}, all: map[actors.Address]*Topic{}}
 	ts.reads.topics = ts
+	ts.untidy = alarms.New(func(due []*Topic) {
+		for _, t := range due {
+			t.tidy()
+		}
+	})
 	return ts
 }
 
@@ -117,6 +124,7 @@ func (s *Subscription) Leave() {
 	delete(ts.all, t.Actor)
 	ts.cfg.Metrics.Gauge("topics", -1)
 	t.inbox.close()
+	ts.untidy.Cancel(&t.tidyAlarm)
 	if t.isQuery {
 		t.unfollow()
 	}

@@ -12,8 +12,8 @@ import (
 // that commits after it was added.
 type counter struct {
 	name    string
-	watches map[string]map[*watch]struct{} // by the fingerprint of their key; "" if each change concerns them
-	polled  bool                           // last is the answer of a poll
+	watches map[string][]*watch // by the fingerprint of their key; "" if each change concerns them
+	polled  bool                // last is the answer of a poll
 	last    store.KeyChanges
 }
 
@@ -24,8 +24,9 @@ type watch struct {
 	counter     *counter
 	table       *store.Table // of the query
 	fingerprint string
-	ofRule      bool // the query's rule reads the table
-	removed     bool // no poll marks it any more, but a running read may still have it
+	place       int32 // among the counter's watches with that fingerprint
+	ofRule      bool  // the query's rule reads the table
+	removed     bool  // no poll marks it any more, but a running read may still have it
 
 	needs  int64 // the sum at the last poll that found a change for the result
 	has    int64 // the sum in the last read, or unknown
@@ -67,14 +68,11 @@ func (e *Engine) watchKey(like watch, key string) (added []*watch) {
 func (e *Engine) watch(w watch, name, fingerprint string) *watch {
 	c := e.counters[name]
 	if c == nil {
-		c = &counter{name: name, watches: map[string]map[*watch]struct{}{}}
+		c = &counter{name: name, watches: map[string][]*watch{}}
 		e.counters[name] = c
 	}
-	if c.watches[fingerprint] == nil {
-		c.watches[fingerprint] = map[*watch]struct{}{}
-	}
 	w.counter, w.fingerprint, w.has, w.rights = c, fingerprint, unknown, unknown
-	c.watches[fingerprint][&w] = struct{}{}
+	w.place, c.watches[fingerprint] = int32(len(c.watches[fingerprint])), append(c.watches[fingerprint], &w) //nolint:gosec // there are far fewer
 	return &w
 }
 
@@ -88,8 +86,10 @@ func (r *result) unwatchTables() {
 func (e *Engine) unwatch(watches []*watch) {
 	for _, w := range watches {
 		c := w.counter
-		delete(c.watches[w.fingerprint], w)
-		if len(c.watches[w.fingerprint]) == 0 {
+		all := c.watches[w.fingerprint]
+		last := len(all) - 1
+		all[w.place], all[last].place = all[last], w.place
+		if all[last], c.watches[w.fingerprint] = nil, all[:last]; last == 0 {
 			delete(c.watches, w.fingerprint)
 		}
 		if len(c.watches) == 0 {
@@ -115,8 +115,8 @@ func (c *counter) hasFingerprints() bool { return len(c.watches) > 1 || c.watche
 func (c *counter) advance(now store.KeyChanges, mark func(*watch)) {
 	changed := !c.polled || now.Sum != c.last.Sum
 	c.polled, c.last = true, now
-	markAll := func(watches map[*watch]struct{}) {
-		for w := range watches {
+	markAll := func(watches []*watch) {
+		for _, w := range watches {
 			w.needs = now.Sum
 			mark(w)
 		}

@@ -1,6 +1,6 @@
 // Package queries reads live queries, and reads them again when their tables change.
 //
-// The [Engine] keeps one result for each query and value of its parameters. A goroutine owns the result and does all its reads, one after
+// The [Engine] keeps one result for each query and value of its parameters. One goroutine at a time does the reads of a result, one after
 // another, so the snapshots of a result have an order and any number of viewers share each read (result.go).
 //
 // Triggers count the changes of each table. A read notes the sums of its counters, in the same transaction as its rows. While pages follow
@@ -26,6 +26,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -54,6 +55,7 @@ type Engine struct {
 	queries  atomic.Pointer[map[string]*Query] // by name; Add replaces the map
 	identity identityTables
 	triggers triggers
+	alarms   *alarms.Queue[*result]
 	pollNow  chan struct{} // see Written
 
 	recommended map[string]bool // the tables for which the log has recommended a key; only the polling goroutine uses it
@@ -78,6 +80,7 @@ func New(cfg Config) *Engine {
 		results: map[actors.Address]*result{}, counters: map[string]*counter{}, fresh: map[*result]struct{}{},
 	}
 	e.exact, _ = cfg.Store.(store.ExactKeys)
+	e.alarms = alarms.New(e.wakeUp)
 	e.identity = newIdentityTables(cfg, e.exact != nil)
 	e.ctx, e.cancel = context.WithCancel(context.Background())
 	e.queries.Store(&map[string]*Query{})
@@ -181,9 +184,9 @@ func (e *Engine) request(a actors.Address, urgent bool) (*sharedRead, error) {
 	if !urgent && r.failures > 0 && time.Now().Before(r.shortPauseEnd) {
 		return nil, r.lastError
 	}
-	r.next.callers++
+	r.nextRead().callers++
 	r.next.urgent = r.next.urgent || urgent
-	signal(r.wake)
+	r.wakeUp()
 	return r.next, nil
 }
 
@@ -228,17 +231,27 @@ func (e *Engine) result(a actors.Address) (*result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &result{engine: e, query: q, address: a, keys: keys, wake: make(chan struct{}, 1), next: newSharedRead()}
+	r := &result{engine: e, query: q, address: a, keys: keys, wake: make(chan struct{}, 1)}
 	r.watchTables()
 	e.results[a] = r
-	e.running.Go(r.run)
 	return r, nil
+}
+
+func (e *Engine) wakeUp(due []*result) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, r := range due {
+		r.wakeUp()
+	}
 }
 
 // Close cancels all reads, and waits until they have returned or ctx ends.
 func (e *Engine) Close(ctx context.Context) {
 	e.mu.Lock()
 	e.cancel()
+	for _, r := range e.results {
+		e.alarms.Cancel(&r.alarm)
+	}
 	e.mu.Unlock()
 	done := make(chan struct{})
 	go func() { e.running.Wait(); close(done) }()

@@ -221,7 +221,7 @@ func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
 func (e *Engine) visitUncounted(p *round) {
 	for _, table := range e.triggers.missing {
 		if c := e.counters[table]; c != nil { // all results of a table watch the counter with its name
-			for w := range c.watches[""] {
+			for _, w := range c.watches[""] {
 				if w.result != nil {
 					p.visit[w.result] = struct{}{}
 				}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/alarms"
 )
 
 const (
@@ -37,13 +38,15 @@ type result struct {
 	engine  *Engine
 	query   *Query
 	address actors.Address
-	keys    []string // for the tables of the query
-	wake    chan struct{}
+	keys    []string      // for the tables of the query
+	wake    chan struct{} // ends the wait for a slot
+	alarm   alarms.Alarm[*result]
 
 	// Guarded by engine.mu.
+	awake         bool // its goroutine runs, or the result has ended
 	followers     []*follower
 	lastUsed      time.Time       // by a caller or a follower
-	next          *sharedRead     // has not begun
+	next          *sharedRead     // has not begun; nil until it has a caller
 	reading       bool            // a read is running
 	snapshot      actors.Snapshot // zero until a read has succeeded
 	rights        rights          // of the snapshot
@@ -76,23 +79,44 @@ type sharedRead struct {
 	err      error
 }
 
-func newSharedRead() *sharedRead { return &sharedRead{done: make(chan struct{})} }
+// nextRead returns the read that begins next. engine.mu is held.
+func (r *result) nextRead() *sharedRead {
+	if r.next == nil {
+		r.next = &sharedRead{done: make(chan struct{})}
+	}
+	return r.next
+}
+
+// hasCallers reports whether someone waits for that read. engine.mu is held.
+func (r *result) hasCallers() bool { return r.next != nil && r.next.callers > 0 }
 
 // step is what the goroutine of a result does next.
 type step int
 
 const (
-	wait step = iota
+	sleep step = iota
 	readForCallers
 	readForFollowers
 	end
 )
 
-// run reads the result whenever that is due, until it is not used any more.
+// wakeUp makes the result plan again. engine.mu is held.
+func (r *result) wakeUp() {
+	switch e := r.engine; {
+	case r.awake:
+		signal(r.wake)
+	case e.ctx.Err() == nil:
+		r.awake = true
+		e.alarms.Cancel(&r.alarm)
+		e.running.Go(r.run)
+	}
+}
+
+// run reads the result as long as that is due. A result that waits has no goroutine, whose stack would be larger than most rows.
 func (r *result) run() {
-	for closed := r.engine.ctx.Done(); r.engine.ctx.Err() == nil; {
-		switch next, until := r.plan(); next {
-		case end:
+	for {
+		switch r.nextStep() {
+		case sleep, end:
 			return
 		case readForCallers:
 			r.read()
@@ -102,12 +126,6 @@ func (r *result) run() {
 				r.read()
 			}
 			r.query.backgroundSlots.leave(t)
-		case wait:
-			select {
-			case <-time.After(time.Until(until)):
-			case <-r.wake:
-			case <-closed:
-			}
 		}
 	}
 }
@@ -124,24 +142,42 @@ func (r *result) awaitSlot(t *ticket) bool {
 	return false
 }
 
-// plan returns the next step, and until when to wait. If the step is end, the result was removed from the engine.
-func (r *result) plan() (next step, until time.Time) {
-	e, now := r.engine, time.Now()
+// nextStep returns what the goroutine does next. Before it sleeps, it sets the alarm.
+func (r *result) nextStep() step {
+	e := r.engine
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	if e.ctx.Err() != nil {
+		return end
+	}
+	select {
+	case <-r.wake: // this plan serves it
+	default:
+	}
+	next, until := r.plan()
+	if next == sleep {
+		r.awake = false
+		e.alarms.Set(&r.alarm, r, until)
+	}
+	return next
+}
+
+// plan returns the next step, and until when to sleep. If the step is end, the result was removed from the engine. engine.mu is held.
+func (r *result) plan() (next step, until time.Time) {
+	e, now := r.engine, time.Now()
 	switch followed := len(r.followers) > 0; {
-	case r.next.callers > 0 && !r.next.urgent && now.Before(r.callersDue()):
-		return wait, r.callersDue()
-	case r.next.callers > 0:
+	case r.hasCallers() && !r.next.urgent && now.Before(r.callersDue()):
+		return sleep, r.callersDue()
+	case r.hasCallers():
 		return readForCallers, now
 	case followed && r.due.IsZero():
-		return wait, now.Add(r.query.LiveQuery.Every)
+		return sleep, now.Add(r.query.LiveQuery.Every)
 	case followed && r.due.After(now):
-		return wait, r.due
+		return sleep, r.due
 	case followed:
 		return readForFollowers, now
 	case now.Sub(r.lastUsed) < keepUnused && len(e.results)-e.followed <= maxUnused:
-		return wait, r.lastUsed.Add(keepUnused)
+		return sleep, r.lastUsed.Add(keepUnused)
 	}
 	delete(e.results, r.address)
 	delete(e.fresh, r)
@@ -183,12 +219,12 @@ func (r *result) read() {
 func (r *result) begin() *sharedRead {
 	r.engine.mu.Lock()
 	defer r.engine.mu.Unlock()
-	shared := r.next
-	if shared.callers+len(r.followers) == 0 || r.engine.ctx.Err() != nil {
+	if !r.hasCallers() && len(r.followers) == 0 || r.engine.ctx.Err() != nil {
 		return nil
 	}
+	shared := r.nextRead()
 	shared.writes, shared.setbacks = r.engine.writes, r.engine.setbacks
-	r.next, r.reading, r.began = newSharedRead(), true, time.Now()
+	r.next, r.reading, r.began = nil, true, time.Now()
 	return shared
 }
 
@@ -303,7 +339,7 @@ func (r *result) readBy(at time.Time) bool {
 		return false
 	}
 	r.due = at
-	signal(r.wake)
+	r.wakeUp()
 	return true
 }
 
@@ -318,7 +354,7 @@ func (r *result) addFollower(f *follower) {
 		r.engine.followed++
 		r.engine.watching += min(len(r.watches), 1)
 		r.query.status.Open++
-		signal(r.wake)
+		r.wakeUp()
 	}
 	if r.snapshot.Digest != "" {
 		f.receive(r.snapshot)
@@ -333,6 +369,6 @@ func (r *result) removeFollower(f *follower) {
 		r.engine.watching -= min(len(r.watches), 1)
 		r.query.status.Open--
 		r.lastUsed = time.Now()
-		signal(r.wake)
+		r.wakeUp()
 	}
 }
