@@ -96,6 +96,20 @@ func TestCommandsOfANewBuildWorkWithoutItsMigration(t *testing.T) {
 	sitetest.Want(t, "applied", s.count(`goose_db_version WHERE version_id = 2`), 0)
 }
 
+func TestCommandsInviteDisableAndEnableAUser(t *testing.T) {
+	address := sitetest.EmptyDatabase(t)
+	s := stoppedSite(t, address)
+	wantCommand(t, address, "disable", 1, "usage: admin disable EMAIL")
+	wantCommand(t, address, "disable ada@example.com", 1, "no user has registered")
+	wantCommand(t, address, "invite ada", 1, "is no e-mail address")
+	wantCommand(t, address, "invite ada@example.com", 0, "")
+	wantCommand(t, address, "disable ada@example.com", 0, "")
+	sitetest.Want(t, "disabled users", s.count(`users WHERE disabled`), 1)
+	wantCommand(t, address, "invite ada@example.com", 1, `use "admin enable"`)
+	wantCommand(t, address, "enable ada@example.com", 0, "")
+	sitetest.Want(t, "invited users", s.count(`users WHERE invited_until > 0 AND NOT disabled`), 1)
+}
+
 func TestDoctorReportsDroppedTriggers(t *testing.T) {
 	address := sitetest.EmptyDatabase(t)
 	stoppedSite(t, address)

@@ -50,7 +50,8 @@ func withMigrations(t *testing.T, scripts ...string) fs.FS {
 const rebuildUsers = `
 CREATE TABLE new_users (
 	id text PRIMARY KEY, email text NOT NULL UNIQUE, name text NOT NULL DEFAULT '' CHECK (length(name) < 99),
-	password_hash text NOT NULL DEFAULT '', password_version integer NOT NULL DEFAULT 0, admin boolean NOT NULL DEFAULT false, created bigint NOT NULL
+	password_hash text NOT NULL DEFAULT '', password_version integer NOT NULL DEFAULT 0, admin boolean NOT NULL DEFAULT false, created bigint NOT NULL,
+	disabled boolean NOT NULL DEFAULT false, invited_until bigint NOT NULL DEFAULT 0
 );
 INSERT INTO new_users SELECT * FROM users;
 DROP TABLE users;

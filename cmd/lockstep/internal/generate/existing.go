@@ -22,7 +22,7 @@ const catalogTimeout = time.Minute
 
 // accountTables are those of the starter that say who may do what.
 var accountTables = slices.Concat(
-	[]string{"users", "sessions", "links", "browsers", "attempts", "password_failures", "stored_files"}, membershipTables)
+	[]string{"users", "sessions", "links", "email_change_links", "browsers", "attempts", "password_failures", "stored_files"}, membershipTables)
 
 // importTables begins the names of the starter's tables that have the files which users import.
 const importTables = "csv_import"

@@ -18,6 +18,7 @@ type account struct {
 	name            string
 	passwordHash    string
 	passwordVersion int
+	isDisabled      bool
 }
 
 // isNew reports whether the account has no password yet. Until then, anyone may have entered its e-mail address.
@@ -25,12 +26,12 @@ func (acc account) isNew() bool {
 	return acc.passwordHash == ""
 }
 
-const selectAccount = `SELECT id, email, name, password_hash, password_version FROM users `
+const selectAccount = `SELECT id, email, name, password_hash, password_version, disabled FROM users `
 
 // accountFrom reads the result of selectAccount. The error is sql.ErrNoRows if there is no such account.
 func accountFrom(row *sql.Row) (account, error) {
 	var acc account
-	err := row.Scan(&acc.id, &acc.email, &acc.name, &acc.passwordHash, &acc.passwordVersion)
+	err := row.Scan(&acc.id, &acc.email, &acc.name, &acc.passwordHash, &acc.passwordVersion, &acc.isDisabled)
 	return acc, err
 }
 

@@ -37,6 +37,8 @@ func (c exitCode) Error() string {
 func runAdmin(ctx context.Context, args []string) (err error) {
 	if args[0] == "help" || args[0] == "-h" || args[0] == "--help" {
 		fmt.Println(`"admin test-mail EMAIL" sends an e-mail with SMTP_URL and MAIL_FROM, and prints the mail server's refusal.`)
+		fmt.Println(`"admin invite EMAIL" lets a person register for a week, also if REGISTRATION is closed to them.`)
+		fmt.Println(`"admin disable EMAIL" signs a user out and keeps them out, and "admin enable EMAIL" lets them sign in again.`)
 		fmt.Print("\"admin grant EMAIL\" gives a user the dashboard, and \"admin revoke EMAIL\" takes it away.\n\n")
 		return exitCode(admin.Command(ctx, nil, args, os.Stdout, os.Stderr)) // needs no database
 	}
@@ -50,11 +52,18 @@ func runAdmin(ctx context.Context, args []string) (err error) {
 	defer func() { err = errors.Join(err, a.close()) }()
 
 	command := args[0]
-	if command == "grant" || command == "revoke" {
+	forUser := map[string]func(email string) error{
+		"invite":  func(email string) error { return a.inviteUser(ctx, email) },
+		"grant":   func(email string) error { return a.setAdmin(ctx, email, true) },
+		"revoke":  func(email string) error { return a.setAdmin(ctx, email, false) },
+		"disable": func(email string) error { return a.setDisabled(ctx, email, true) },
+		"enable":  func(email string) error { return a.setDisabled(ctx, email, false) },
+	}
+	if change, ok := forUser[command]; ok {
 		if len(args) != 2 || args[1] == "-h" || args[1] == "--help" {
 			return fmt.Errorf("usage: admin %s EMAIL", command)
 		}
-		return a.setAdmin(ctx, args[1], command == "grant")
+		return change(args[1])
 	}
 	operator := WithUser(ctx, User{Admin: true}) // a person who can run this command has the database anyway
 	if code := admin.Command(operator, a.rt, args, os.Stdout, os.Stderr); code != 0 {
@@ -91,11 +100,33 @@ func (a *App) setAdmin(ctx context.Context, email string, isAdmin bool) error {
 		return EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: id})
 	})
 	if errors.Is(err, sql.ErrNoRows) {
-		return fmt.Errorf("no user has registered with the address %q", email)
+		return fmt.Errorf(`no user has registered with the address %q; "admin invite" creates the account`, email)
 	}
 	if err != nil {
 		return err
 	}
 	slog.Info("changed the right to open the dashboard at /ops", "user", id, "admin", isAdmin)
+	return nil
+}
+
+// setDisabled keeps a user out, or lets them in again. Either change raises the password version, so no earlier session or link returns.
+func (a *App) setDisabled(ctx context.Context, email string, isDisabled bool) error {
+	const update = `
+		UPDATE users SET disabled = $1, password_version = password_version + CASE WHEN disabled = $1 THEN 0 ELSE 1 END
+		WHERE email = $2 RETURNING id`
+	var id string
+	err := a.TransactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error {
+		if err := tx.QueryRowContext(ctx, update, isDisabled, normalizeEmail(email)).Scan(&id); err != nil {
+			return err
+		}
+		return EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: id})
+	})
+	if errors.Is(err, sql.ErrNoRows) {
+		return fmt.Errorf("no user has registered with the address %q", email)
+	}
+	if err != nil {
+		return err
+	}
+	slog.Info("changed whether a user is disabled", "user", id, "disabled", isDisabled)
 	return nil
 }

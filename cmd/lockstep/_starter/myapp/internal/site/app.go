@@ -66,12 +66,15 @@ func openApp(ctx context.Context, cfg config) (*App, error) {
 
 // runtimeConfig joins what the accounts need with the types, rules and jobs of all features.
 func (a *App) runtimeConfig() runtime.Config {
-	types := a.tables.Types()
-	rules := slices.Concat(signInRules, linkRules, passwordRules, adminRules, a.tables.Rules())
+	types := append(a.tables.Types(), OwnSessions)
+	rules := slices.Concat(signInRules, linkRules, passwordRules, ownAccountRules, adminRules, a.tables.Rules())
 	jobs := []actors.JobExecutor{
 		SendLink.By(a.sendLink),
 		SendPasswordNotice.By(a.sendPasswordNotice),
 		SendFailureNotice.By(a.sendFailureNotice),
+		SendSiteInvitation.By(a.sendSiteInvitation),
+		SendEmailChangeLink.By(a.sendEmailChangeLink),
+		SendEmailChangeNotice.By(a.sendEmailChangeNotice),
 		EndPages.By(a.endPages),
 		DeleteExpired.By(a.deleteExpired),
 	}
@@ -126,6 +129,7 @@ func (a *App) routes() (http.Handler, error) {
 	a.mountStatusPage(root)
 
 	visitors := root.With(a.sessions.LoadAndSave, a.sessions.loadUser, a.provideNavigation)
+	visitors.Use(a.provideRegistrationPolicy, provideUserAgent)
 	for _, f := range a.features {
 		if f.Middleware != nil {
 			visitors.Use(f.Middleware(a))
@@ -139,6 +143,7 @@ func (a *App) routes() (http.Handler, error) {
 	users := visitors.With(requireUser, a.tables.Middleware)
 	users.Get("/", live.Page(web.Show(startPage))) // a feature with this path replaces it
 	a.passwordRoutes(users)
+	a.ownAccountRoutes(users)
 	a.adminRoutes(users)
 	for _, f := range a.features {
 		if f.Routes != nil {

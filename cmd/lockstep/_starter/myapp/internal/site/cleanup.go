@@ -21,15 +21,16 @@ func init() {
 // deleteExpired only frees space: each query that reads these tables checks the expiry itself.
 func (a *App) deleteExpired(ctx context.Context, _ actors.JobCall[actors.None]) error {
 	now := time.Now()
-	for _, table := range []string{"sessions", "links", "browsers", "attempts"} {
+	for _, table := range []string{"sessions", "links", "email_change_links", "browsers", "attempts"} {
 		if err := a.db.exec(ctx, `DELETE FROM `+table+` WHERE expires <= $1`, now.Unix()); err != nil {
 			return fmt.Errorf("delete expired %s: %w", table, err)
 		}
 	}
 	const unconfirmed = `
 		DELETE FROM users
-		WHERE password_hash = '' AND created < $1 AND NOT EXISTS (SELECT 1 FROM links WHERE user_id = users.id)`
-	if err := a.db.exec(ctx, unconfirmed, now.Add(-unconfirmedLifetime).Unix()); err != nil {
+		WHERE password_hash = '' AND created < $1 AND NOT EXISTS (SELECT 1 FROM links WHERE user_id = users.id)
+			AND invited_until <= $2 AND NOT disabled`
+	if err := a.db.exec(ctx, unconfirmed, now.Add(-unconfirmedLifetime).Unix(), now.Unix()); err != nil {
 		return fmt.Errorf("delete unconfirmed accounts: %w", err)
 	}
 	return nil

@@ -34,6 +34,8 @@ type config struct {
 	fileStore     files.Store
 	clientAddress func(*http.Request) string // returns "" if a proxy hides the visitor's network address
 
+	registration registrationPolicy
+
 	statusPassword string // "" if there is no status page
 	metricsAddr    string // "" if Prometheus gets no metrics
 
@@ -64,6 +66,10 @@ func loadConfig(getenv func(string) string) (config, error) {
 		return config{}, err
 	}
 	cfg.clientAddress, err = web.ClientAddress(getenv)
+	if err != nil {
+		return config{}, err
+	}
+	cfg.registration, err = loadRegistrationPolicy(getenv)
 	if err != nil {
 		return config{}, err
 	}

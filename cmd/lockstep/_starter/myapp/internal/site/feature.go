@@ -34,6 +34,11 @@ type Feature struct {
 	invites func(ctx context.Context, tx *sql.Tx, email string) (bool, error) // reports whether it has asked an address to register
 
 	JobContext func(*App, context.Context) context.Context // gives the job of an import what Middleware gives a request, for the rules
+
+	// BeforeUserDeletion runs in the transaction that deletes the account of UserOf(ctx). It deletes what no foreign key leads to, or
+	// refuses the deletion with actors.Reject.
+	BeforeUserDeletion func(*App, context.Context, *sql.Tx) error
+	userDeletionNote   string // tells the user beforehand what BeforeUserDeletion does
 }
 
 // Senders is the rule of a form for a right that depends only on the user.

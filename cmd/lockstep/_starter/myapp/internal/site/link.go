@@ -90,11 +90,18 @@ func (a *App) linkRoutes(r chi.Router) {
 }
 
 // register creates an account without a password, unless the address has one already. In both cases its owner gets a link.
+// An address that may not register gets no account, and the same answer.
 func (a *App) register(r *http.Request, tx *sql.Tx, in LinkRequest) error {
 	const insert = `INSERT INTO users (id, email, created) VALUES ($1, $2, $3) ON CONFLICT (email) DO NOTHING`
 	email := normalizeEmail(in.Email)
-	if _, err := tx.ExecContext(r.Context(), insert, rand.Text(), email, time.Now().Unix()); err != nil {
-		return fmt.Errorf("create the account: %w", err)
+	isAllowed, err := a.mayRegister(r.Context(), tx, email)
+	if err != nil {
+		return fmt.Errorf("look for an invitation: %w", err)
+	}
+	if isAllowed {
+		if _, err := tx.ExecContext(r.Context(), insert, rand.Text(), email, time.Now().Unix()); err != nil {
+			return fmt.Errorf("create the account: %w", err)
+		}
 	}
 	return a.requestLink(r, tx, "registrations", email)
 }
@@ -128,13 +135,8 @@ func (a *App) requestLink(r *http.Request, tx *sql.Tx, purpose, email string) er
 // linkLimit returns the limit of a network address. Invited people have one of their own, because a whole office registers in one morning.
 // It must not depend on whether they have an account, which their inviter could then find out.
 func (a *App) linkLimit(ctx context.Context, tx *sql.Tx, address, email string) (limit, error) {
-	for _, f := range a.features {
-		if f.invites == nil {
-			continue
-		}
-		if isInvited, err := f.invites(ctx, tx, email); isInvited || err != nil {
-			return limit{name: "invited links by address", key: address, attempts: 1000, window: 24 * time.Hour}, err
-		}
+	if isInvited, err := a.hasInvitation(ctx, tx, email); isInvited || err != nil {
+		return limit{name: "invited links by address", key: address, attempts: 1000, window: 24 * time.Hour}, err
 	}
 	return limit{name: "links by address", key: address, attempts: 30}, nil
 }
@@ -162,7 +164,7 @@ If you have not asked for it, you can ignore this e-mail. Your password stays as
 // If the password has changed while the job waited, it sends nothing.
 func (a *App) sendLink(ctx context.Context, job actors.JobCall[LinkOrder]) error {
 	const find = selectAccount + `WHERE id = $1 AND password_version = $2`
-	acc, err := accountFrom(a.db.QueryRowContext(ctx, find, job.In.UserID, job.In.PasswordVersion))
+	acc, err := a.accountForLink(ctx, find, job.In.UserID, job.In.PasswordVersion)
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil
 	}
@@ -181,18 +183,45 @@ func (a *App) sendLink(ctx context.Context, job actors.JobCall[LinkOrder]) error
 	return a.config.mailer.send(ctx, message{to: acc.email, subject: "Your password for " + appName, body: fmt.Sprintf(resetText, link)})
 }
 
+// accountForLink returns the account that a statement selects. It returns sql.ErrNoRows also if that account may not use a link now,
+// because it is disabled, or because it is new and its address may not register.
+func (a *App) accountForLink(ctx context.Context, find string, args ...any) (account, error) {
+	acc, err := accountFrom(a.db.QueryRowContext(ctx, find, args...))
+	if err != nil {
+		return account{}, err
+	}
+	isAllowed := true
+	if acc.isNew() {
+		err = a.db.transact(ctx, func(tx *sql.Tx) error {
+			isAllowed, err = a.mayRegister(ctx, tx, acc.email)
+			return err
+		})
+	}
+	if err != nil {
+		return account{}, fmt.Errorf("look for an invitation: %w", err)
+	}
+	if acc.isDisabled || !isAllowed {
+		return account{}, sql.ErrNoRows
+	}
+	return acc, nil
+}
+
 // openLink moves the token from the address into a cookie, so that no page has it in its address and no Referer header repeats it.
 // It does not use the link up, because mail scanners open links too.
 func (a *App) openLink(w http.ResponseWriter, r *http.Request) {
-	a.setCookie(w, linkCookie, r.URL.Query().Get("token"), linkLifetime)
+	cookie, next := linkCookie, "/password"
+	if r.URL.Query().Get("for") == "email" {
+		cookie, next = emailLinkCookie, "/account/email/confirm"
+	}
+	a.setCookie(w, cookie, r.URL.Query().Get("token"), linkLifetime)
 	w.Header().Set("Cache-Control", "no-store")
-	http.Redirect(w, r, "/password", http.StatusSeeOther)
+	http.Redirect(w, r, next, http.StatusSeeOther)
 }
 
 // accountOfLink returns the account of the link that the visitor has opened, or errLinkExpired.
 func (a *App) accountOfLink(r *http.Request) (account, error) {
 	const find = selectAccount + `WHERE (id, password_version) = (SELECT user_id, password_version FROM links WHERE token_hash = $1 AND expires > $2)`
-	acc, err := accountFrom(a.db.QueryRowContext(r.Context(), find, digest(a.cookie(r, linkCookie)), time.Now().Unix()))
+	acc, err := a.accountForLink(r.Context(), find, digest(a.cookie(r, linkCookie)), time.Now().Unix())
 	if errors.Is(err, sql.ErrNoRows) {
 		return account{}, errLinkExpired
 	}

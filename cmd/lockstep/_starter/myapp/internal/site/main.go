@@ -36,7 +36,7 @@ func run(ctx context.Context, args []string) error {
 	if len(args) > 1 && args[0] == "admin" {
 		return runAdmin(ctx, args[1:])
 	}
-	return errors.New("use no argument to serve, or: admin grant EMAIL | admin revoke EMAIL | admin help")
+	return errors.New("use no argument to serve, or: admin grant EMAIL | admin revoke EMAIL | admin invite EMAIL | admin help")
 }
 
 // serve answers requests and runs jobs until ctx ends. It then lets the requests finish that have begun.

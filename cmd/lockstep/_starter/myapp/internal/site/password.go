@@ -78,6 +78,9 @@ func showChangePassword(r *http.Request) (templ.Component, error) {
 func (a *App) confirmPassword(r *http.Request, field, typed string) (account, error) {
 	user := UserOf(r.Context())
 	acc, err := accountFrom(a.db.QueryRowContext(r.Context(), selectAccount+`WHERE id = $1`, user.ID))
+	if errors.Is(err, sql.ErrNoRows) {
+		return account{}, errAccountChanged
+	}
 	if err != nil {
 		return account{}, fmt.Errorf("find the account: %w", err)
 	}
@@ -95,7 +98,7 @@ func (a *App) confirmPassword(r *http.Request, field, typed string) (account, er
 func (a *App) changePassword(w http.ResponseWriter, r *http.Request, in PasswordChange) error {
 	ctx := r.Context()
 	if in.Email != UserOf(ctx).Email {
-		return actors.Reject("other_account", "You have signed in to another account since. Load this page again.")
+		return errOtherAccount
 	}
 	acc, err := a.confirmPassword(r, "current", in.Current)
 	if err != nil {

@@ -35,6 +35,7 @@ type User struct {
 }
 
 // readUsers returns the users whose rows meet a condition. Requests, open pages and jobs all get their user from it.
+// It never returns a disabled user.
 func readUsers(ctx context.Context, db *database, condition string, args ...any) ([]User, error) {
 	const read = `SELECT id, email, name, admin, password_version FROM users WHERE NOT disabled AND `
 	var users []User
@@ -170,11 +171,15 @@ func (s *sessions) loadUser(next http.Handler) http.Handler {
 
 // startSession replaces the visitor's session by one with a new token.
 func (a *App) startSession(ctx context.Context, acc account) error {
+	if acc.isDisabled {
+		return errUserDisabled
+	}
 	if err := a.endSession(ctx); err != nil {
 		return err
 	}
 	a.sessions.Put(ctx, "user_id", acc.id)
 	a.sessions.Put(ctx, "password_version", acc.passwordVersion)
+	a.sessions.Put(ctx, "browser", browserNameOf(ctx))
 	return nil
 }
 
@@ -234,9 +239,11 @@ func (s sessionStore) FindCtx(ctx context.Context, token string) ([]byte, bool, 
 
 func (s sessionStore) CommitCtx(ctx context.Context, token string, data []byte, expires time.Time) error {
 	const save = `
-		INSERT INTO sessions (token_hash, data, expires) VALUES ($1, $2, $3)
-		ON CONFLICT (token_hash) DO UPDATE SET data = excluded.data, expires = excluded.expires WHERE sessions.expires > 0`
-	return s.db.exec(ctx, save, digest(token), data, expires.Unix())
+		INSERT INTO sessions (token_hash, data, expires, signed_in_as) VALUES ($1, $2, $3, $4)
+		ON CONFLICT (token_hash) DO UPDATE SET data = excluded.data, expires = excluded.expires, signed_in_as = excluded.signed_in_as
+		WHERE sessions.expires > 0`
+	userID, _ := valuesOfSession(data)["user_id"].(string)
+	return s.db.exec(ctx, save, digest(token), data, expires.Unix(), userID)
 }
 
 func (s sessionStore) DeleteCtx(ctx context.Context, token string) error {

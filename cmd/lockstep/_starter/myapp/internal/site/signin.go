@@ -25,6 +25,9 @@ const (
 	browserLifetime = 365 * 24 * time.Hour
 )
 
+// errUserDisabled reveals that an account exists, so only a visitor who has proved that it is theirs gets it.
+var errUserDisabled = web.Fail(http.StatusForbidden, "disabled", "This account is disabled. Contact the people who run this site.")
+
 // Credentials is the input of SignIn.
 type Credentials struct {
 	Email    string `json:"email"`
@@ -106,7 +109,8 @@ func (a *App) signOut(_ http.ResponseWriter, r *http.Request, _ actors.None) err
 }
 
 // guessPassword reports whether a password is the account's. A wrong one counts against the limits, and is logged. The log has the id of
-// the account and not what was typed, because people type passwords into the wrong field.
+// the account and not what was typed, because people type passwords into the wrong field. For the right password of a disabled account,
+// it returns errUserDisabled.
 func (a *App) guessPassword(r *http.Request, acc account, password string, limits []limit) (bool, error) {
 	ctx := r.Context()
 	isBlocked, err := a.countGuess(r, acc, limits)
@@ -133,6 +137,10 @@ func (a *App) guessPassword(r *http.Request, acc account, password string, limit
 	})
 	if err != nil {
 		return false, err
+	}
+	if acc.isDisabled {
+		slog.Warn("refused a disabled user", "user", acc.id, "address", a.config.clientAddress(r))
+		return false, errUserDisabled
 	}
 	return true, nil
 }

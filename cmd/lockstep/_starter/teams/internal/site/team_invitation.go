@@ -21,7 +21,9 @@ import (
 const invitationLifetime = 7 * 24 * time.Hour // invitationText and membershipInvitations name it
 
 // senderIsTeamOwner is a condition for a row of invitations. Another program can change a role, so each statement that reads one checks it.
-const senderIsTeamOwner = `EXISTS (SELECT 1 FROM memberships m WHERE m.team_id = invitations.team_id AND m.user_id = sender_id AND m.role = 'owner')`
+// A disabled owner does not count, who could otherwise return under a second address.
+const senderIsTeamOwner = `EXISTS (SELECT 1 FROM memberships m WHERE m.team_id = invitations.team_id AND m.user_id = sender_id AND m.role = 'owner')
+	AND NOT EXISTS (SELECT 1 FROM users WHERE users.id = sender_id AND users.disabled)`
 
 var errNoInvitation = web.Fail(http.StatusNotFound, "no_invitation", "This invitation was answered or withdrawn, or has expired.")
 

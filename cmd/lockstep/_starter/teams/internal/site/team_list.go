@@ -73,6 +73,9 @@ func teamFeature() Feature {
 		JobContext: func(a *App, ctx context.Context) context.Context { return a.withTeamAccess(ctx, Team{}) },
 		Sidebar:    teamSwitcher(),
 		invites:    isInvitedToTeam,
+
+		BeforeUserDeletion: (*App).leaveAllTeams,
+		userDeletionNote:   teamDepartureNote,
 	}
 }
 

@@ -1,0 +1,160 @@
+package site
+
+// The foreign keys to users decide what the deletion of an account does. With ON DELETE CASCADE, a row is the user's own, and is deleted.
+// Without an action, a row only names the user, as a deal names its seller. It stays, and then names a placeholder.
+
+import (
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+const deletedUserName = "A former user" // as a history names one
+
+// OwnDeletion is the input of DeleteOwnAccount.
+type OwnDeletion struct {
+	Email   string `json:"email"`   // as the page has shown it
+	Current string `json:"current"` // the password
+}
+
+func (in OwnDeletion) Validate(p *actors.Problems) {
+	p.Check("current", in.Current != "", "blank", "Enter your password.")
+}
+
+var DeleteOwnAccount = views.DefineForm[OwnDeletion]("delete_own_account")
+
+func (a *App) ownDeletionRoutes(r chi.Router) {
+	r.Get("/account/delete", a.live.Page(web.Show(ownDeletionPage)))
+	r.Post("/account/delete", web.HandleCommand(a.live, DeleteOwnAccount, a.deleteOwnAccount, web.Answer{
+		Next:  "/sign-in",
+		Flash: "Your account is deleted.",
+		Again: web.Show(ownDeletionPage),
+	}))
+}
+
+func (a *App) deleteOwnAccount(_ http.ResponseWriter, r *http.Request, in OwnDeletion) error {
+	if in.Email != UserOf(r.Context()).Email {
+		return errOtherAccount
+	}
+	acc, err := a.confirmPassword(r, "current", in.Current)
+	if err != nil {
+		return err
+	}
+	err = a.TransactWithJobs(r.Context(), func(ctx context.Context, tx *sql.Tx) error {
+		return a.eraseUser(ctx, tx, acc)
+	})
+	if err != nil {
+		return err
+	}
+	slog.Info("deleted an account", "user", acc.id, "address", a.config.clientAddress(r))
+	return a.endSession(r.Context())
+}
+
+// eraseUser deletes the signed-in user with their rows and files. Of a user with many rows, it closes the account, and leaves the rest to a job.
+func (a *App) eraseUser(ctx context.Context, tx *sql.Tx, acc account) error {
+	if err := closeUser(ctx, tx, acc); err != nil {
+		return err
+	}
+	for _, f := range a.features {
+		if f.BeforeUserDeletion == nil {
+			continue
+		}
+		if err := f.BeforeUserDeletion(a, ctx, tx); err != nil {
+			return err
+		}
+	}
+	for _, history := range []string{"row_history", "deleted_rows"} { // their column owner is no foreign key
+		if _, err := tx.ExecContext(ctx, `DELETE FROM `+history+` WHERE owner = $1`, acc.id); err != nil {
+			return fmt.Errorf("delete the user's %s: %w", history, err)
+		}
+	}
+	if err := a.replaceUserByPlaceholder(ctx, tx, acc.id); err != nil {
+		return fmt.Errorf("replace the references to the user: %w", err)
+	}
+	if err := a.tables.Purge(ctx, tx, "users", acc.id); err != nil {
+		return err
+	}
+	return EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: acc.id})
+}
+
+// closeUser ends all access, frees the address, and makes new references to the user wait for the transaction.
+func closeUser(ctx context.Context, tx *sql.Tx, acc account) error {
+	const update = `
+		UPDATE users SET email = $3, name = $4, disabled = true, password_version = password_version + 1
+		WHERE id = $1 AND password_version = $2 RETURNING id`
+	err := tx.QueryRowContext(ctx, update, acc.id, acc.passwordVersion, deletedUserEmail(), deletedUserName).Scan(&acc.id)
+	if errors.Is(err, sql.ErrNoRows) {
+		return errAccountChanged
+	}
+	if err != nil {
+		return fmt.Errorf("close the account: %w", err)
+	}
+	return nil
+}
+
+// deletedUserEmail returns a new address that gets no mail.
+func deletedUserEmail() string {
+	return strings.ToLower(rand.Text()) + "@deleted.invalid"
+}
+
+// These statements list the columns whose foreign key would keep a user from being deleted. The names are quoted for SQL.
+const (
+	sqliteUserReferences = `
+		SELECT format('"%w"', t.name) AS table_name, format('"%w"', k."from") AS column_name
+		FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
+		WHERE t.type = 'table' AND lower(k."table") = 'users' AND coalesce(k."to", 'id') = 'id' AND k.on_delete IN ('NO ACTION', 'RESTRICT')`
+	postgresUserReferences = `
+		SELECT k.conrelid::regclass::text AS table_name, quote_ident(c.attname) AS column_name
+		FROM pg_constraint k
+		JOIN pg_attribute c ON c.attrelid = k.conrelid AND k.conkey = ARRAY[c.attnum]
+		JOIN pg_attribute p ON p.attrelid = k.confrelid AND k.confkey = ARRAY[p.attnum]
+		WHERE k.confrelid = 'users'::regclass AND p.attname = 'id' AND k.confdeltype IN ('a', 'r')`
+)
+
+// replaceUserByPlaceholder makes the rows that name a user refer to a new, disabled one. Each deleted user gets a placeholder of their
+// own, because a row can name two of them in its tags. If no row names the user, it stores none.
+func (a *App) replaceUserByPlaceholder(ctx context.Context, tx *sql.Tx, userID string) error {
+	type reference struct {
+		Table  string `db:"table_name"`
+		Column string `db:"column_name"`
+	}
+	list := sqliteUserReferences
+	if isPostgres(a.config.databaseURL) {
+		list = postgresUserReferences
+	}
+	references, err := table.ReadAll[reference](ctx, tx, list)
+	if err != nil {
+		return err
+	}
+	const insert = `INSERT INTO users (id, email, name, disabled, created) VALUES ($1, $2, $3, true, $4) ON CONFLICT (id) DO NOTHING`
+	placeholder := rand.Text()
+	for _, ref := range references {
+		var isUsed bool
+		if err := tx.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM `+ref.Table+` WHERE `+ref.Column+` = $1)`, userID).Scan(&isUsed); err != nil {
+			return err
+		}
+		if !isUsed {
+			continue
+		}
+		if _, err := tx.ExecContext(ctx, insert, placeholder, deletedUserEmail(), deletedUserName, time.Now().Unix()); err != nil {
+			return err
+		}
+		if _, err := tx.ExecContext(ctx, `UPDATE `+ref.Table+` SET `+ref.Column+` = $1 WHERE `+ref.Column+` = $2`, placeholder, userID); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,64 @@
+package site
+
+import (
+	"net/http"
+	"sync"
+	"testing"
+
+	"example.com/myapp/internal/sitetest"
+)
+
+func TestOnlyOwnerOfATeamCannotDeleteTheirAccount(t *testing.T) {
+	t.Parallel()
+	s, ada, _ := openTeamSite(t)
+	s.Join("ada", "alone", "owner")
+	sitetest.Want(t, "alert", tryOwnDeletion(ada, password),
+		"Nothing was deleted, because you are the only owner of “acme” and “alone”. Under Members, make another member an owner, or delete the team.")
+
+	s.Join("ben", "acme", "owner")
+	ada.Get("/teams/alone"+membershipsPath).Form("#delete-team form").Fill("confirmation", "alone").Submit()
+	sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
+	sitetest.Want(t, "users", s.Count("users"), 1)
+	sitetest.Want(t, "owners", s.Count("memberships WHERE team_id = 'acme' AND role = 'owner'"), 1)
+}
+
+func TestTeamKeepsAnOwnerIfAllGoAtOnce(t *testing.T) {
+	t.Parallel()
+	s := openSite(t)
+	var goes []func()
+	for i, name := range []string{"ada", "ben", "cy", "dee", "eve", "flo"} {
+		browser := s.User(name)
+		s.Join(name, "acme", "owner")
+		path, json := "/account/delete", `{"email": "`+name+`@example.com", "current": "`+password+`"}`
+		if i == 0 {
+			path, json = acmePage+"/leave", `{}`
+		}
+		goes = append(goes, func() { s.Post(browser, path, json) })
+	}
+	var all sync.WaitGroup
+	for _, step := range goes {
+		all.Go(step)
+	}
+	all.Wait()
+	sitetest.Want(t, "owners", s.Count("memberships WHERE team_id = 'acme'"), 1)
+}
+
+func TestInvitationOfATeamOpensAClosedSiteUnlessItsSenderIsDisabled(t *testing.T) {
+	t.Parallel()
+	s := openSiteOn(t, "", withRegistration(t, "example.com"))
+	ada := s.User("ada")
+	s.Join("ada", "acme", "owner")
+	sitetest.Want(t, "invitation", s.Post(ada, acmePage, `{"email": "guest@example.org"}`), http.StatusOK)
+	s.NextMail()
+	s.requestLink("/register", "guest@example.org")
+	link := s.NextLink()
+
+	sitetest.Must(t, s.setDisabled(t.Context(), "ada@example.com", true))
+	sitetest.Want(t, "link", s.Visitor().Get(link).Text("h1"), "This link has expired")
+
+	sitetest.Must(t, s.setDisabled(t.Context(), "ada@example.com", false))
+	page := s.Visitor().Get(link)
+	page.Form("main form").Fill("name", "Guest").Fill("password", password).Submit()
+	page.Form(`form[action$="/accept"]`).Submit()
+	sitetest.Want(t, "switcher", page.Text(".team-switcher button"), "acme")
+}
