@@ -38,7 +38,7 @@ func loadRegistrationPolicy(getenv func(string) string) (registrationPolicy, err
 		return registrationPolicy{isClosed: true}, nil
 	}
 	policy := registrationPolicy{isClosed: true}
-	for _, typed := range strings.Fields(strings.ReplaceAll(setting, ",", " ")) {
+	for typed := range strings.FieldsSeq(strings.ReplaceAll(setting, ",", " ")) {
 		policy.domains = append(policy.domains, domainOfEmail(normalizeEmail("someone@"+typed)))
 	}
 	if len(policy.domains) == 0 || slices.Contains(policy.domains, "") {
