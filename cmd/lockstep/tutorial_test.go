@@ -29,7 +29,9 @@ import (
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	t.Parallel()
 	openID := readFile(t, "../../docs/recipes/openid-connect.md")
-	newShell(t).run("go mod init download && " + getCommand.FindString(openID)) // the other shell finds only what the module cache has
+	secondFactor := readFile(t, "../../docs/recipes/second-factor.md")
+	getModules := getCommand.FindString(openID) + " && " + getCommand.FindString(secondFactor)
+	newShell(t).run("go mod init download && " + getModules) // the other shell finds only what the module cache has
 	s := newOfflineShell(t)
 	proxy := t.TempDir()
 	versions := filepath.Join(proxy, lockstepModule, "@v")
@@ -50,7 +52,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		t.Errorf("AGENTS.md leads to %s, want the downloaded module", manual)
 	}
 	s.run("cp -R . ../teams && cd ../teams && go run " + lockstepModule + "/cmd/lockstep@latest generate --team --actor board && ls internal/site/team.go")
-	s.run(getCommand.FindString(openID))
+	s.run(getModules)
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
@@ -60,15 +62,18 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.followPage(tutorial)
 	s.followPage(recipe)
 	s.followPage(openID)
+	s.followPage(secondFactor)
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
 	const testsOfPages = "../../internal/repotest/testdata/manual"
 	must(t, manualtest.Files{
-		"features/coupons/recipe_test.go":    readFile(t, testsOfPages, "recipes-admin-table_test.go.txt"),
-		"internal/site/oidc_test.go":         readFile(t, testsOfPages, "recipes-openid-connect_test.go.txt"),
-		"features/payments/payments_test.go": readFile(t, testsOfPages, "reference-starter_test.go.txt"),
+		"features/coupons/recipe_test.go":     readFile(t, testsOfPages, "recipes-admin-table_test.go.txt"),
+		"internal/site/oidc_test.go":          readFile(t, testsOfPages, "recipes-openid-connect_test.go.txt"),
+		"internal/site/second_factor_test.go": readFile(t, testsOfPages, "recipes-second-factor_test.go.txt"),
+		"internal/site/oidc_factor_test.go":   readFile(t, "testdata/second_factor_with_oidc_test.go.txt"),
+		"features/payments/payments_test.go":  readFile(t, testsOfPages, "reference-starter_test.go.txt"),
 	}.Write(s.dir))
 	s.run("go mod tidy && make build && go test ./features/products ./features/coupons ./features/auction ./features/payments")
-	s.run("go test -run 'OIDC|InABrowser' ./internal/site ./features/notes")
+	s.run("go test -run 'OIDC|SecondFactor|InABrowser' ./internal/site ./features/notes")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
@@ -82,6 +87,8 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	}
 	page.Reload()
 	page.WaitText(`nav a[href="/ops/"]`, "Dashboard")
+	changeFromOutside(t, "sqlite", s.sqliteAddress(), `INSERT INTO second_factors SELECT id, 'LOST', 0 FROM users WHERE admin`)
+	s.run("bin/myapp admin reset-second-factor ada@example.com") // the browser below signs in without a code
 	t.Run("Chromium", func(t *testing.T) {
 		p := chromiumtest.Open(t).Visitor(t)
 		p.Viewport(1280, 800)
@@ -109,7 +116,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		server.stop()
 		s.run("test ! -e data")
 		s.env["TEST_DATABASE_URL"] = emptyPostgres(t)
-		s.runWithoutSkips("go test -p 1 -v -run 'Supplier|Recipe|List|OIDC' -skip InABrowser ./features/products ./features/coupons ./internal/site")
+		s.runWithoutSkips("go test -p 1 -v -run 'Supplier|Recipe|List|OIDC|SecondFactor' -skip InABrowser ./features/products ./features/coupons ./internal/site")
 	})
 }
 
