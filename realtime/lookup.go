@@ -21,7 +21,7 @@ type Lookup[K comparable, V any] struct {
 	reader preload.Reader
 }
 
-// NewLookup returns a Lookup. The function gets 1 to 100 different keys, and leaves out those that it does not find. The keys can belong
+// NewLookup returns a Lookup. The function gets 1 to 64 different keys, and leaves out those that it does not find. The keys can belong
 // to different visitors, so all that a value depends on must be in its key, and not in ctx. Visitors with equal keys share a value, and
 // must not change it. The function is called concurrently.
 func NewLookup[K comparable, V any](read func(ctx context.Context, keys []K) (map[K]V, error)) *Lookup[K, V] {

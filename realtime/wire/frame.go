@@ -266,14 +266,14 @@ func appendString(to []byte, text string) []byte {
 	if isPlain(text) {
 		return append(append(append(to, '"'), text...), '"')
 	}
-	var buf bytes.Buffer
+	buf := bytes.NewBuffer(to)
 	buf.Grow(len(text) + len(text)/8 + 3)
-	e := json.NewEncoder(&buf)
+	e := json.NewEncoder(buf)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(text); err != nil {
 		panic("wire: encode a string: " + err.Error()) // a string can always be encoded
 	}
-	return append(to, bytes.TrimSuffix(buf.Bytes(), []byte("\n"))...)
+	return bytes.TrimSuffix(buf.Bytes(), []byte("\n"))
 }
 
 // isPlain reports whether JSON needs no escapes for text.

@@ -15,7 +15,7 @@ import (
 )
 
 // MaxKeys limits the keys of one read, and the questions that a Log keeps.
-const MaxKeys = 100
+const MaxKeys = 64
 
 // Reader is a realtime.Lookup without its types.
 type Reader struct {

@@ -170,7 +170,33 @@ func (q *Query) Page(ctx context.Context, tx *sql.Tx, number int, into any) (Pos
 	}
 	reflect.ValueOf(into).Elem().Grow(len(ids)) // an open page keeps the slice
 	shown.sql.WhereID(ids)
-	return at, shown.sql.Each(ctx, tx, statement.Limit(len(ids), 0), func(result *sql.Rows) error { return scanAppend(result, q.table.columns, into) })
+	err = shown.sql.Each(ctx, tx, statement.Limit(len(ids), 0), func(result *sql.Rows) error { return scanAppend(result, q.table.columns, into) })
+	joinTexts(reflect.ValueOf(into).Elem(), q.table.columns)
+	return at, err
+}
+
+// joinTexts moves the texts of rows into one allocation. With thousands of open lists, they would be half of all objects that the
+// garbage collector visits.
+func joinTexts(rows reflect.Value, columns []column) {
+	eachText := func(f func(reflect.Value)) {
+		for i := range rows.Len() {
+			row := rows.Index(i).Addr().Interface()
+			for _, c := range columns {
+				if c.isText {
+					f(c.in(row))
+				}
+			}
+		}
+	}
+	size := 0
+	eachText(func(text reflect.Value) { size += text.Len() })
+	var all strings.Builder
+	all.Grow(size)
+	eachText(func(text reflect.Value) {
+		start := all.Len()
+		all.WriteString(text.String())
+		text.SetString(all.String()[start:])
+	})
 }
 
 // countPages visits all rows of a query.
