@@ -38,7 +38,7 @@ func (r *resource) Right() right {
 		}
 	}
 	ofUser := right{
-		Comment:   "who sees and changes all " + rows + "." + textIf(r.IsShared, " Anyone can register."),
+		Comment:   "who sees and changes all " + rows + "." + textIf(r.IsShared, " Without REGISTRATION, anyone can register."),
 		Answer:    "actors.AllowIf(site.IsSignedIn(ctx))",
 		OfRequest: "MayUse(r.Context())",
 		InScope:   sameRights("site.InAnyScope(MayUse)"),

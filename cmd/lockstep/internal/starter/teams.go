@@ -12,7 +12,7 @@ import (
 const TeamsRecordFile = ".lockstep/teams"
 
 // teamsRevision orders the versions of the files of teams. A test says when to raise it.
-const teamsRevision = 9
+const teamsRevision = 10
 
 // teamsRepairs only grows at its end, as repairs does.
 var teamsRepairs = []Repair{
