@@ -110,6 +110,7 @@ type database struct {
 	queryConnections int // of the stores
 	tokenAge         time.Duration
 	subscribe        []realtime.Middleware
+	identify         func(*http.Request) web.Identity
 }
 
 // onAllDatabases runs a test in a synctest bubble for each database. Time stands still there while a server works.
@@ -242,7 +243,7 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 	})
 	a.live, err = web.New(a.rt, web.Config{
 		Keys: [][]byte{make([]byte, 32)}, Build: "test", Logger: cfg.Logger, Heartbeat: -1, MaxConnsEach: 1000, TokenAge: db.tokenAge,
-		Subscribe: db.subscribe,
+		Subscribe: db.subscribe, Identify: db.identify,
 	})
 	must(t, err)
 	a.mux.Handle("/lockstep/", http.StripPrefix("/lockstep", a.live.Handler()))

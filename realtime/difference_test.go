@@ -136,3 +136,19 @@ func TestC1_ScopeIsBehindWhileItsActorCannotBeRead(t *testing.T) {
 		p.wantFresh("s", tEssay)
 	})
 }
+
+func TestC9_UpdateAfterARestIsADifference(t *testing.T) {
+	for _, audience := range []wire.Audience{wire.AllViewers, wire.ByGroup, wire.PerViewer} {
+		bubble(t, func(t *testing.T, w *testApp) {
+			p := showEssay(t, w, audience)
+			p.subscribe("s")
+			setEssay(p, 10)
+			for n := range 3 {
+				time.Sleep(time.Minute)
+				if size := setEssay(p, 12345+n); size == 0 || size > 80 {
+					t.Errorf("audience %d: the difference has %d bytes, want 1 to 80", audience, size)
+				}
+			}
+		})
+	}
+}

@@ -66,6 +66,7 @@ func TestTeamPageWithOnlyAnActorEndsAfterARemovalBySQL(t *testing.T) {
 	s.Exec(`DELETE FROM memberships WHERE role = 'member'`)
 	for _, page := range pages {
 		page.Wait(".team-switcher > [data-ls-status=denied]")
+		page.Wait("main [data-ls-scope][data-ls-status=denied]")
 	}
 }
 

@@ -288,3 +288,26 @@ func TestLimitOfADayIsNamedInHours(t *testing.T) {
 	})
 	sitetest.Want(t, "refusal", strings.Contains(fmt.Sprint(err), "Try again in 24 hours."), true)
 }
+
+// The regular checks of open pages read many keys at once.
+func TestTeamsUsersAndSessionsAreReadTogether(t *testing.T) {
+	t.Parallel()
+	s, _, _ := openTeamSite(t)
+	s.Join("ben", "beta", "owner")
+	ada, ben := s.idOfUser("ada"), s.idOfUser("ben")
+	teams, err := readTeams(t.Context(), s.db, []teamAndUser{{"acme", ada}, {"beta", ada}, {"\x00", ben}, {"acme", ben}, {"beta", ben}})
+	sitetest.Must(t, err)
+	sitetest.Want(t, "memberships", len(teams), 3)
+	sitetest.Want(t, "ben in acme", teams[teamAndUser{"acme", ben}].Role, "member")
+	sitetest.Want(t, "ben in beta", teams[teamAndUser{"beta", ben}].Role, "owner")
+
+	users, err := s.db.findUsers(t.Context(), []string{ada, "unknown", ben})
+	sitetest.Must(t, err)
+	sitetest.Want(t, "users", len(users), 2)
+	sitetest.Want(t, "name", users[ben].Name, "ben")
+
+	s.Exec(`INSERT INTO sessions (token_hash, data, expires) VALUES ('valid', '', 1), ('ended', '', 0)`)
+	sessions, err := s.db.findSessions(t.Context(), []string{"ended", "valid", "unknown"})
+	sitetest.Must(t, err)
+	sitetest.Want(t, "only the valid session", len(sessions) == 1 && sessions["valid"], true)
+}

@@ -40,3 +40,17 @@ func TestLinksAccountsAndSessionsExpireAsDaysPass(t *testing.T) {
 		sitetest.Want(t, "new sign-in", trySignIn(ada, "ada@example.com", password), "")
 	})
 }
+
+func TestOpenPageEndsWithinTwoSecondsOfAChangeBySQL(t *testing.T) {
+	for _, change := range []string{`UPDATE users SET disabled = true`, `DELETE FROM sessions`, `DELETE FROM users`} {
+		synctest.Test(t, func(t *testing.T) {
+			s := openSite(t)
+			openPage := s.User("ada").Get(livePath())
+			time.Sleep(time.Second)
+			s.Exec(change)
+			changed := time.Now()
+			openPage.Wait(sitetest.EndedPage)
+			sitetest.Want(t, change+" ends the page in time", time.Since(changed) <= 2*time.Second, true)
+		})
+	}
+}

@@ -46,7 +46,7 @@ func Senders[In any](form *views.FormType[In], may func(context.Context) error) 
 	return web.Senders(form, func(r *http.Request, _ In) error { return may(r.Context()) })
 }
 
-// OwnerOf returns the value of the column owner in the rows of the signed-in user. Jobs call it too, so use only what readUser fills.
+// OwnerOf returns the value of the column owner in the rows of the signed-in user. Jobs call it too, so use only what readUsers fills.
 func OwnerOf(ctx context.Context) string {
 	return UserOf(ctx).ID
 }
