@@ -43,7 +43,9 @@ func TestMetricsOfAHub(t *testing.T) {
 		w.set(cart("a"), "n", 6)
 		settle()
 		f.want(t, map[string]int{"denied render": 1, "denied recheck": 1, "refused denied": 2, "subscriptions": 2})
-		w.with(func() { w.allow = func(context.Context, actors.Request) error { return errRefused } })
+		w.with(func() {
+			w.allow = func(_ context.Context, r actors.Request) error { return actors.AllowIf(r.ID != "b") }
+		})
 		h.revoke(realtime.Revocation{Actor: cart("b")})
 		settle()
 		f.want(t, map[string]int{"revocations actor": 1, "topics": 1})

@@ -322,6 +322,9 @@ func (p *page) refuse(number int64, name string, reason wire.Reason, after time.
 	case reason == wire.Newer:
 		after = pace.Spread(newerAfter)
 	}
+	if reason == wire.Denied && len(p.actors) > 0 {
+		p.checkSoon() // the others may have needed the same right, and follow no table that tells of its loss
+	}
 	p.replaceTokens() // a nested scope that has ended subscribes again only with another token
 	p.hub.cfg.Metrics.Count(CountRefused, string(reason), 1)
 	f := wire.Frame{Type: "no", Number: number, Scope: name, Reason: reason, Retry: reason.Retry(), After: after.Milliseconds()}

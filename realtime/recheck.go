@@ -1,16 +1,15 @@
 package realtime
 
 import (
-	"context"
 	"errors"
 	"math/rand/v2"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/alarms"
-	"github.com/lockstep-go/lockstep/realtime/internal/guard"
 	"github.com/lockstep-go/lockstep/realtime/internal/preload"
 )
 
@@ -19,15 +18,16 @@ const (
 	roundsPerRecheck = 30
 	// soon is the time between the rounds for pages that may just have lost a right.
 	soon = 50 * time.Millisecond
-	// preloadAge limits how long a round reads for its pages, and how old those answers are when a check uses them.
-	preloadAge = time.Second
+	// identityWait is how long such a check waits for the page's turn after a change of its user or session.
+	identityWait = time.Second
 )
 
 // checks plans when the policies are asked again about a page. Pages that are due together form a round, and share the reads of each Lookup.
 type checks struct {
 	alarm           alarms.Alarm[*page]
-	identityChanged atomic.Bool // the row of the page's principal or session may have changed since the last check began
-	unfollow        func()      // ends followIdentity; may be nil
+	identityChanged atomic.Bool  // the row of the page's principal or session may have changed since the last check began
+	wanted          atomic.Int32 // checks since the running one began, including that one
+	unfollow        func()       // ends followIdentity; may be nil
 	lookups         preload.Log
 }
 
@@ -79,58 +79,37 @@ type recheck struct {
 	answersEnd      time.Time
 }
 
-// checkRound checks pages. It reads for each part of them only when all checks of the part before have begun.
-func (h *Hub) checkRound(pages []*page) {
-	canPreload := true
-	for part := range slices.Chunk(pages, preload.MaxKeys) {
-		all := make([]recheck, len(part))
-		for i, p := range part { // before the reads, which must contain that change
-			all[i] = recheck{identityChanged: p.checks.identityChanged.Swap(false), answersEnd: time.Now().Add(preloadAge)}
-		}
-		canPreload = canPreload && h.preload(part, all)
-		for i, p := range part {
-			select {
-			case h.checks <- struct{}{}:
-			case <-p.ctx.Done():
-				continue
-			}
-			if !h.workers.Go(func() { p.recheck(all[i]); <-h.checks }) {
-				<-h.checks
-			}
-		}
+// beginRecheck returns the page's next check. If one is running, it returns false, and that one is followed by another.
+func (p *page) beginRecheck() (recheck, bool) {
+	if p.checks.wanted.Add(1) > 1 {
+		return recheck{}, false
 	}
+	return recheck{identityChanged: p.checks.identityChanged.Swap(false)}, true
 }
 
-// preload reads what the pages are going to look up. It gives their checks the answers, and reports whether it has them all.
-func (h *Hub) preload(pages []*page, checks []recheck) bool {
-	logs := make([]*preload.Log, len(pages))
-	for i, p := range pages {
-		logs[i] = &p.checks.lookups
+func (p *page) endRecheck() {
+	if p.checks.wanted.Swap(0) > 1 {
+		p.checkSoon()
+	} else if every := p.hub.cfg.Recheck; every > 0 {
+		p.checkWithin(every, every/roundsPerRecheck)
 	}
-	err := guard.Call(h.ctx, preloadAge, func(ctx context.Context) error {
-		answers, err := preload.Read(ctx, logs)
-		for i := range answers {
-			checks[i].answers = &answers[i]
-		}
-		return err
-	})
-	if err != nil && h.ctx.Err() == nil {
-		guard.Log(h.cfg.Logger, "a Lookup failed for a group of pages, so each of them reads for itself", err)
-	}
-	return err == nil
 }
 
 // recheck asks the policies about everything that the page shows. It takes a turn for each actor, so that updates of the page do not
-// wait for all of them.
+// wait for all of them. The caller has taken a slot of the hub's checks, which recheck gives back.
 func (p *page) recheck(c recheck) {
-	if every := p.hub.cfg.Recheck; every > 0 {
-		defer p.checkWithin(every, every/roundsPerRecheck)
+	defer p.endRecheck()
+	release := sync.OnceFunc(func() { <-p.hub.checks })
+	defer release()
+	if !p.takeTurn(c, release) {
+		return
 	}
-	p.turn.Lock()
 	all := slices.Clone(p.actors)
 	p.turn.Unlock()
 	for _, v := range all {
-		p.turn.Lock()
+		if !p.takeTurn(c, release) {
+			return
+		}
 		if time.Now().After(c.answersEnd) {
 			c.answers = nil
 		}
@@ -140,6 +119,28 @@ func (p *page) recheck(c recheck) {
 	p.flush()
 }
 
+// takeTurn takes the page's turn for a check. Before it waits, it calls release, so that a busy page delays no other. A page that stays
+// busy after a change of its identity would get shared HTML meanwhile, so its connection ends, and takeTurn returns false.
+func (p *page) takeTurn(c recheck, release func()) bool {
+	select {
+	case p.turn <- struct{}{}:
+		return true
+	default:
+		release()
+	}
+	var tooLate <-chan time.Time
+	if c.identityChanged {
+		tooLate = time.After(identityWait)
+	}
+	select {
+	case p.turn <- struct{}{}:
+		return true
+	case <-tooLate:
+		p.reconnect(ClosedRevoked, cookieTime)
+		return false
+	}
+}
+
 // recheckActor ends the subscription if the viewer may not follow the actor any more. Otherwise it renews the recorded answers. The caller
 // has the page's turn.
 func (p *page) recheckActor(v *viewing, c recheck) {
@@ -147,15 +148,17 @@ func (p *page) recheckActor(v *viewing, c recheck) {
 		return
 	}
 	q, err := p.renewRights(v, c.answers)
-	switch {
-	case p.ctx.Err() != nil:
-	case err == nil:
+	if p.ctx.Err() != nil {
+		return
+	}
+	if err == nil {
 		q.conclude("recheck")
-	case c.identityChanged && !errors.Is(err, actors.ErrUndecided):
-		// As after Revoke, because the browser may have another session by now, in which the page can go on.
-		p.hub.cfg.Metrics.Count(CountDenied, "recheck", 1)
-		p.reconnect(ClosedRevoked, cookieTime)
-	default:
-		p.deny(v, "recheck", err)
+		return
+	}
+	p.hub.cfg.Metrics.Count(CountDenied, "recheck", 1)
+	if c.identityChanged && !errors.Is(err, actors.ErrUndecided) {
+		p.reconnect(ClosedRevoked, cookieTime) // as after Revoke, because the browser may have another session by now
+	} else {
+		p.endViewing(v, refusalFor(err))
 	}
 }

@@ -32,7 +32,8 @@ func (p *page) renderPlaces(requested map[*topic.Subscription]map[*topic.Place]b
 func (p *page) renderActor(v *viewing, places map[*topic.Place]bool) {
 	if err := p.hub.access.query(v.ctx, nil, v.Topic.Actor, actors.SnapshotOp); err != nil {
 		if p.ctx.Err() == nil {
-			p.deny(v, "render", err)
+			p.hub.cfg.Metrics.Count(CountDenied, "render", 1)
+			p.endViewing(v, refusalFor(err))
 		}
 		return
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/internal/preload"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // inquiry asks the Query policy about one actor for a page, and records the answers in the page's subscription. It is the only writer of
@@ -65,16 +64,6 @@ func (p *page) followRights(v *viewing) {
 		defer func() { <-p.hub.renders }()
 		p.recheckActor(v, recheck{})
 	case <-p.ctx.Done():
-	}
-}
-
-// deny ends a running subscription after an error of a policy. The right may have been that of the page's other actors too, which no table
-// tells about its loss. The cause is a label for the metrics.
-func (p *page) deny(v *viewing, cause string, err error) {
-	p.hub.cfg.Metrics.Count(CountDenied, cause, 1)
-	p.endViewing(v, refusalFor(err))
-	if len(p.actors) > 0 && refusalFor(err) == wire.Denied {
-		p.checkSoon()
 	}
 }
 

@@ -96,7 +96,7 @@ type Answers struct {
 	reads  int              // of the page's log when the Read began
 }
 
-// Read reads what the logs have recorded, and returns the answers for each. After an error, they lack what was not read.
+// Read reads what the logs have recorded, and returns the answers for each.
 func Read(ctx context.Context, logs []*Log) ([]Answers, error) {
 	all, values := make([]Answers, len(logs)), map[question]any{}
 	keys, seen := map[*Reader][]any{}, map[question]bool{}
@@ -113,7 +113,7 @@ func Read(ctx context.Context, logs []*Log) ([]Answers, error) {
 		for part := range slices.Chunk(wanted, MaxKeys) {
 			found, err := reader.Read(ctx, part)
 			if err != nil {
-				return all, err
+				return nil, err
 			}
 			for i, key := range part {
 				values[question{reader, key}] = found[i]

@@ -59,9 +59,43 @@ func (v *View) dropRendered() {
 			r.html.encoding.Store(nil)
 		default:
 			delete(v.rendered, key)
+			if key.target.isShared() && v.droppedContent(key.target) == nil {
+				v.dropped = append(v.dropped, droppedHTML{key.target, r.html.content})
+			}
 		}
 	}
 	if len(v.rendered) == 0 {
 		v.rendered = nil
 	}
+}
+
+// droppedHTML is what is left of a shared target's first render from a view. A later render can differ if the component reads the clock.
+type droppedHTML struct {
+	target  *Target
+	content *content
+}
+
+// droppedContent returns nil if the view has dropped no HTML of the target; v.mu is held.
+func (v *View) droppedContent(at *Target) *content {
+	for _, d := range v.dropped {
+		if d.target == at {
+			return d.content
+		}
+	}
+	return nil
+}
+
+// contentOf returns what the pages of a view show of a shared target, or nil if that cannot be rendered.
+func (v *View) contentOf(t *Topic, at *Target) *content {
+	v.mu.Lock()
+	c := v.droppedContent(at)
+	v.mu.Unlock()
+	if c != nil {
+		return c
+	}
+	h, err := v.Shared(t.topics.ctx, t, at, "")
+	if err != nil {
+		return nil
+	}
+	return h.content
 }

@@ -206,7 +206,7 @@ func (u *update) run(j *job) {
 		j.bases = nil // they stay unknown
 	}
 	for v, base := range j.bases {
-		if before, err := v.Shared(t.topics.ctx, t, j.target, ""); err == nil {
+		if before := v.contentOf(t, j.target); before != nil {
 			t.mu.Lock()
 			*base = content{sum: before.sum, list: before.list, nesting: before.nesting}
 			t.mu.Unlock()

@@ -19,6 +19,7 @@ type View struct {
 
 	mu       sync.Mutex
 	rendered map[renderKey]*rendering
+	dropped  []droppedHTML // see dropRendered
 }
 
 func (v *View) olderThan(other *View) bool { return v.Snapshot.Revision < other.Snapshot.Revision }

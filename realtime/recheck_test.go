@@ -1,0 +1,284 @@
+package realtime_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/realtime/wire"
+)
+
+// followedUsers is a Source that reports changes of users at once, which is up to 100 ms sooner than the runtime does.
+type followedUsers struct {
+	*testApp
+	lock     sync.Mutex
+	watchers map[*func()]string
+	disabled sync.Map
+}
+
+func followUsers(w *testApp) *followedUsers {
+	return &followedUsers{testApp: w, watchers: map[*func()]string{}}
+}
+
+func (u *followedUsers) source(c *realtime.Config) { c.Source = u }
+
+func (u *followedUsers) FollowIdentity(principal, _ string, changed func()) func() {
+	u.lock.Lock()
+	defer u.lock.Unlock()
+	u.watchers[&changed] = principal
+	return func() {
+		u.lock.Lock()
+		defer u.lock.Unlock()
+		delete(u.watchers, &changed)
+	}
+}
+
+// touch changes the rows of the users whose names have a prefix.
+func (u *followedUsers) touch(prefix string) {
+	u.lock.Lock()
+	defer u.lock.Unlock()
+	for changed, name := range u.watchers {
+		if strings.HasPrefix(name, prefix) {
+			(*changed)()
+		}
+	}
+}
+
+func (u *followedUsers) disable(name string) { u.disabled.Store(name, true); u.touch(name) }
+
+func (u *followedUsers) decide(name string) error {
+	if _, is := u.disabled.Load(name); is {
+		return errRefused
+	}
+	return nil
+}
+
+func pauseFor(ctx context.Context, d time.Duration) error {
+	select {
+	case <-time.After(d):
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func openCart(h *testHub, user string, targets ...wire.Target) *page {
+	p := h.browse(user)
+	p.get("s", cart("a"), targets...)
+	p.subscribe("s")
+	return p
+}
+
+// timeToEnd returns how long it takes until all pages are closed or denied.
+func timeToEnd(pages ...*page) time.Duration {
+	start := time.Now()
+	for _, p := range pages {
+		for p.ended() == nil && p.reason("s") != wire.Denied && time.Since(start) < 5*time.Minute {
+			time.Sleep(10 * time.Millisecond)
+		}
+	}
+	return time.Since(start)
+}
+
+func TestQ21_UserWhoKeepsChangingDelaysNoOther(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u := followUsers(w)
+		w.allow = func(ctx context.Context, r actors.Request) error {
+			if viewerOf(ctx) == "alice" && r.Operation == "" {
+				_ = pauseFor(ctx, 300*time.Millisecond)
+			}
+			return u.decide(viewerOf(ctx))
+		}
+		h := open(t, w, u.source)
+		openCart(h, "alice", tN)
+		bob := openCart(h, "bob", tN)
+		settle()
+		for range 100 { // each poll of the counters finds a change, for ten seconds
+			u.touch("alice")
+			time.Sleep(100 * time.Millisecond)
+		}
+		u.disable("bob")
+		if took := timeToEnd(bob); took > 2*time.Second {
+			t.Errorf("bob's page, whose rule is instant, ended %v after he was disabled", took)
+		}
+	})
+}
+
+func slowOwnPart(w *testApp, slow *atomic.Bool) wire.Target {
+	w.parts["slow"] = part{audience: wire.PerViewer, observes: []string{"m"},
+		render: func(ctx context.Context, _ wire.RenderRequest, s state) (string, []wire.Target, error) {
+			if slow.Load() {
+				_ = pauseFor(ctx, 6*time.Second)
+			}
+			return fmt.Sprint(s["m"]), nil, nil
+		}}
+	return wire.Target{Component: "slow"}
+}
+
+// The check waits for the page's turn, but shared HTML does not.
+func TestQ21_SlowComponentDoesNotKeepADisabledUsersPage(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		w.allow = func(ctx context.Context, _ actors.Request) error { return u.decide(viewerOf(ctx)) }
+		target := slowOwnPart(w, slow)
+		h := open(t, w, u.source)
+		bob := openCart(h, "bob", tN, target)
+		settle()
+		slow.Store(true)
+		w.set(cart("a"), "m", 2)
+		settle()
+		u.disable("bob")
+		time.Sleep(4 * time.Second)
+		w.set(cart("a"), "n", 777)
+		settle()
+		if got := bob.shows("s", tN); contains(got, "777") {
+			t.Errorf("bob got %s, which was committed 4 s after he was disabled", got)
+		}
+	})
+}
+
+func TestQ21_BusyPagesDelayNoOther(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		w.allow = func(ctx context.Context, _ actors.Request) error { return u.decide(viewerOf(ctx)) }
+		target := slowOwnPart(w, slow)
+		h := open(t, w, u.source)
+		for i := range 16 {
+			openCart(h, fmt.Sprint("other", i), target)
+		}
+		bob := openCart(h, "bob", tN)
+		settle()
+		slow.Store(true)
+		w.set(cart("a"), "m", 2)
+		settle()
+		u.touch("other") // or their regular round
+		settle()
+		u.disable("bob")
+		if took := timeToEnd(bob); took > 2*time.Second {
+			t.Errorf("bob's page, which has nothing slow, ended after %v", took)
+		}
+	})
+}
+
+func slowLookup(u *followedUsers, wait func(ctx context.Context, keys []string) error) *realtime.Lookup[string, bool] {
+	return realtime.NewLookup(func(ctx context.Context, keys []string) (map[string]bool, error) {
+		if err := wait(ctx, keys); err != nil {
+			return nil, err
+		}
+		found := map[string]bool{}
+		for _, key := range keys {
+			found[key] = u.decide(key) == nil
+		}
+		return found, nil
+	})
+}
+
+func askLookups(ctx context.Context, lookups ...*realtime.Lookup[string, bool]) error {
+	for _, l := range lookups {
+		if ok, err := l.Get(ctx, viewerOf(ctx)); err != nil {
+			return fmt.Errorf("%w: %w", actors.ErrUndecided, err)
+		} else if !ok {
+			return errRefused
+		}
+	}
+	return nil
+}
+
+func TestQ21_ManyUsersAreDisabledAtOnce(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		wait := func(ctx context.Context, _ []string) error {
+			if !slow.Load() {
+				return nil
+			}
+			return pauseFor(ctx, 50*time.Millisecond)
+		}
+		a, b, c := slowLookup(u, wait), slowLookup(u, wait), slowLookup(u, wait)
+		w.allow = func(ctx context.Context, _ actors.Request) error { return askLookups(ctx, a, b, c) }
+		h := open(t, w, u.source)
+		var pages []*page
+		for i := range 1280 {
+			pages = append(pages, openCart(h, fmt.Sprint("user", i), tN))
+		}
+		settle()
+		slow.Store(true)
+		for _, p := range pages {
+			u.disabled.Store(p.user, true)
+		}
+		u.touch("user")
+		if took := timeToEnd(pages...); took > 2*time.Second {
+			t.Errorf("the last of %d pages ended after %v", len(pages), took)
+		}
+	})
+}
+
+func TestQ22_SlowLookupIsReadOnce(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u := followUsers(w)
+		l := slowLookup(u, func(ctx context.Context, _ []string) error { return pauseFor(ctx, 1200*time.Millisecond) })
+		w.allow = func(ctx context.Context, r actors.Request) error {
+			if r.Operation != "" {
+				return nil
+			}
+			return askLookups(ctx, l)
+		}
+		h := open(t, w, u.source)
+		bob := openCart(h, "bob", tN)
+		time.Sleep(3 * time.Second)
+		u.disable("bob")
+		if took := timeToEnd(bob); took > 2*time.Second {
+			t.Errorf("a rule of 1.2 s ended the page after %v", took)
+		}
+	})
+}
+
+func TestQ21_DenialAtASubscribeChecksTheOtherObjects(t *testing.T) {
+	ways := map[string]func(h *testHub, p *page){
+		"Revoke with an actor": func(h *testHub, _ *page) {
+			h.revoke(realtime.Revocation{Principal: "bob", Actor: cart("a")})
+		},
+		"a new Object": func(_ *testHub, p *page) {
+			p.get("new", cart("c"), tN)
+			p.subscribe("new")
+		},
+	}
+	for name, way := range ways {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, w *testApp) {
+				u := followUsers(w)
+				w.allow = func(ctx context.Context, _ actors.Request) error { return u.decide(viewerOf(ctx)) }
+				w.set(cart("b"), "n", 1)
+				h := open(t, w, u.source)
+				bob := openCart(h, "bob", tN)
+				bob.get("other", cart("b"), tN)
+				bob.subscribe("other")
+				settle()
+				u.disabled.Store("bob", true) // such as a membership
+				way(h, bob)
+				time.Sleep(5 * time.Second)
+				synctest.Wait()
+				denied := 0
+				for _, f := range bob.received("no") {
+					if f.Reason == wire.Denied {
+						denied++
+					}
+				}
+				if denied == 0 {
+					t.Fatal("setup: nothing was denied")
+				}
+				w.set(cart("b"), "n", 777)
+				settle()
+				if got := bob.shows("other", tN); contains(got, "777") {
+					t.Errorf("5 s after one Object was denied, the other one got %s", got)
+				}
+			})
+		})
+	}
+}
