@@ -139,22 +139,24 @@ func (a *App) replaceUserByPlaceholder(ctx context.Context, tx *sql.Tx, userID s
 	if err != nil {
 		return err
 	}
-	const insert = `INSERT INTO users (id, email, name, disabled, created) VALUES ($1, $2, $3, true, $4) ON CONFLICT (id) DO NOTHING`
 	placeholder := rand.Text()
-	for _, ref := range references {
+	replace := func(from, condition, change string) error {
 		var isUsed bool
-		if err := tx.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM `+ref.Table+` WHERE `+ref.Column+` = $1)`, userID).Scan(&isUsed); err != nil {
+		if err := tx.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM `+from+` WHERE `+condition+`)`, userID).Scan(&isUsed); err != nil || !isUsed {
 			return err
 		}
-		if !isUsed {
-			continue
-		}
+		const insert = `INSERT INTO users (id, email, name, disabled, created) VALUES ($1, $2, $3, true, $4) ON CONFLICT (id) DO NOTHING`
 		if _, err := tx.ExecContext(ctx, insert, placeholder, deletedUserEmail(), deletedUserName, time.Now().Unix()); err != nil {
 			return err
 		}
-		if _, err := tx.ExecContext(ctx, `UPDATE `+ref.Table+` SET `+ref.Column+` = $1 WHERE `+ref.Column+` = $2`, placeholder, userID); err != nil {
+		_, err := tx.ExecContext(ctx, `UPDATE `+from+` SET `+change+` WHERE `+condition, userID, placeholder)
+		return err
+	}
+	for _, ref := range references {
+		if err := replace(ref.Table, ref.Column+` = $1`, ref.Column+` = $2`); err != nil {
 			return err
 		}
 	}
-	return nil
+	// A row that can still be restored has its references in JSON.
+	return replace("deleted_rows", `content LIKE '%"' || $1 || '"%'`, `content = replace(content, '"' || $1 || '"', '"' || $2 || '"')`)
 }

@@ -34,6 +34,8 @@ func TestDeletionTakesOwnRowsAndKeepsThoseThatNameTheUser(t *testing.T) {
 	s.Exec(`INSERT INTO row_history (id, owner, created, table_name, row_id, number, user_id, kind, changes)
 		SELECT id, id, 1, 'own_rows', name, 1, id, 'insert', '{}' FROM users`)
 	id := s.idOfUser("ada")
+	s.Exec(`INSERT INTO deleted_rows (id, created, table_name, row_id, user_id, deletion, title, content)
+		VALUES ('d', 9e18, 'deals', 'r', '', 'd', 'Deal', $1)`, `{"seller_id":"`+id+`"}`)
 	openPage := s.signedInWith("ada", "").Get(livePath())
 
 	sitetest.Want(t, "wrong password", tryOwnDeletion(ada, "guess"), "This password is wrong.")
@@ -43,6 +45,7 @@ func TestDeletionTakesOwnRowsAndKeepsThoseThatNameTheUser(t *testing.T) {
 	sitetest.Want(t, "rows", s.Count("own_rows"), 1)
 	sitetest.Want(t, "entries of the history", s.Count("row_history"), 1)
 	sitetest.Want(t, "his row", s.Count(`own_rows r JOIN users u ON u.id = r."Helper" WHERE r.id = 'ben' AND u.name = 'A former user' AND u.disabled`), 1)
+	sitetest.Want(t, "a row that can be restored", s.Count(`deleted_rows, users u WHERE u.disabled AND content = '{"seller_id":"' || u.id || '"}'`), 1)
 	sitetest.Want(t, "sign-in", trySignIn(s.Visitor(), "ada@example.com", password), wrongPassword)
 
 	sitetest.Want(t, "deletion of a new account", tryOwnDeletion(s.User("ada"), password), "")

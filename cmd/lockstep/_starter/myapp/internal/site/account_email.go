@@ -127,6 +127,8 @@ const emailChangeText = `Open this link within an hour to make this the address 
 
 %s
 
+If the page asks you to sign in, use your old address. This one works only afterwards.
+
 If you have not asked for it, you can ignore this e-mail.
 `
 

@@ -82,7 +82,7 @@ func ownAccountPage() templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = views.Object(OwnSessions.With(sessionViewerOf(ctx))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = views.Object(OwnSessions.With(UserOf(ctx).ID)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

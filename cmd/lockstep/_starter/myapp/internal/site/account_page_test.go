@@ -69,6 +69,9 @@ func TestSessionsOfAnEarlierBuildAreListedAndEnded(t *testing.T) {
 	s.Exec(`UPDATE users SET password_version = password_version + 1 WHERE name = 'ada'`)
 	ada, phone, tablet := s.signedInWith("ada", ""), s.signedInWith("ada", "iPhone"), s.signedInWith("ada", "iPad")
 	s.Exec(`UPDATE sessions SET signed_in_as = NULL`)
+	sitetest.Must(t, s.fillSessionUsers(t.Context()))
+	sitetest.Want(t, "ben's session after the cleanup", s.Count(`sessions WHERE signed_in_as = '`+s.idOfUser("ben")+`'`), 1)
+	s.Exec(`UPDATE sessions SET signed_in_as = NULL`)
 
 	page := ada.Get("/account")
 	sitetest.Want(t, "sessions", len(page.Find("#sessions li")), 3)

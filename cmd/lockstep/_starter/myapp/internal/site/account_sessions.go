@@ -19,22 +19,11 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-// SessionViewer is the parameter of OwnSessions.
-type SessionViewer struct {
-	UserID  string `json:"signed_in_as"` // the key of OwnSessions
-	Session string `json:"session"`
-}
-
-func sessionViewerOf(ctx context.Context) SessionViewer {
-	return SessionViewer{UserID: UserOf(ctx).ID, Session: UserOf(ctx).Session}
-}
-
 // OwnSession is a browser in which the user is signed in.
 type OwnSession struct {
-	Hash      string // of its token
-	Browser   string // "" if it is not known
-	SignedIn  time.Time
-	IsCurrent bool // it is that of the viewer
+	Hash     string // of its token
+	Browser  string // "" if it is not known
+	SignedIn time.Time
 }
 
 // OwnSessionKey is the input of EndOwnSession.
@@ -50,8 +39,8 @@ var (
 )
 
 var ownSessionRules = []actors.Rule{
-	OwnSessions.Readers(func(ctx context.Context, viewer SessionViewer) error {
-		return actors.AllowIf(IsSignedIn(ctx) && viewer == sessionViewerOf(ctx))
+	OwnSessions.Readers(func(ctx context.Context, userID string) error {
+		return actors.AllowIf(IsSignedIn(ctx) && userID == UserOf(ctx).ID)
 	}),
 	web.Senders(EndOwnSession, AnyUser),
 	web.Senders(EndOtherSessions, AnyUser),
@@ -68,32 +57,32 @@ func (a *App) ownSessionRoutes(r chi.Router) {
 	}))
 }
 
-// listOwnSessions returns the viewer's session first, and then the user's other valid ones, from the newest to the oldest.
-func listOwnSessions(ctx context.Context, tx *sql.Tx, viewer SessionViewer) ([]OwnSession, error) {
+// listOwnSessions returns the user's valid sessions, from the newest to the oldest.
+func listOwnSessions(ctx context.Context, tx *sql.Tx, userID string) ([]OwnSession, error) {
 	type row struct {
 		Hash            string `db:"token_hash"`
 		Data            []byte `db:"data"`
 		Expires         int64  `db:"expires"`
 		PasswordVersion int    `db:"password_version"`
 	}
-	// A session without signed_in_as can be anyone's, so its data decides.
+	// A session without signed_in_as can be anyone's, so its data decides until fillSessionUsers has run.
 	const list = `
 		SELECT s.token_hash, s.data, s.expires, u.password_version FROM sessions s JOIN users u ON u.id = $1
 		WHERE (s.signed_in_as = $1 OR s.signed_in_as IS NULL) AND s.expires > $2
-		ORDER BY s.token_hash = $3 DESC, s.expires DESC, s.token_hash`
-	rows, err := table.ReadAll[row](ctx, tx, list, viewer.UserID, time.Now().Unix(), viewer.Session)
+		ORDER BY s.expires DESC, s.token_hash`
+	rows, err := table.ReadAll[row](ctx, tx, list, userID, time.Now().Unix())
 	if err != nil {
 		return nil, fmt.Errorf("list the sessions: %w", err)
 	}
 	var own []OwnSession
 	for _, row := range rows {
 		values := valuesOfSession(row.Data)
-		if values["user_id"] != viewer.UserID || values["password_version"] != row.PasswordVersion {
+		if values["user_id"] != userID || values["password_version"] != row.PasswordVersion {
 			continue
 		}
 		browser, _ := values["browser"].(string)
 		signedIn := time.Unix(row.Expires, 0).Add(-sessionLifetime)
-		own = append(own, OwnSession{Hash: row.Hash, Browser: browser, SignedIn: signedIn, IsCurrent: row.Hash == viewer.Session})
+		own = append(own, OwnSession{Hash: row.Hash, Browser: browser, SignedIn: signedIn})
 	}
 	return own, nil
 }
@@ -102,6 +91,33 @@ func listOwnSessions(ctx context.Context, tx *sql.Tx, viewer SessionViewer) ([]O
 func valuesOfSession(data []byte) map[string]any {
 	_, values, _ := scs.GobCodec{}.Decode(data)
 	return values
+}
+
+// fillSessionUsers gives the sessions that an earlier build has stored their column signed_in_as, in short transactions.
+func (a *App) fillSessionUsers(ctx context.Context) error {
+	type row struct {
+		Hash string `db:"token_hash"`
+		Data []byte `db:"data"`
+	}
+	for {
+		rows, err := table.ReadAll[row](ctx, a.db, `SELECT token_hash, data FROM sessions WHERE signed_in_as IS NULL LIMIT 200`)
+		if err != nil || len(rows) == 0 {
+			return err
+		}
+		err = a.TransactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error {
+			const update = `UPDATE sessions SET signed_in_as = $2 WHERE token_hash = $1 AND signed_in_as IS NULL`
+			for _, row := range rows {
+				userID, _ := valuesOfSession(row.Data)["user_id"].(string)
+				if _, err := tx.ExecContext(ctx, update, row.Hash, userID); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
 }
 
 // endOwnSession also succeeds if the session has ended already, as after a click in another tab.
@@ -115,12 +131,12 @@ func (a *App) endOtherSessions(r *http.Request, tx *sql.Tx, _ actors.None) error
 
 // endOtherSessionsIf ends the chosen sessions of the signed-in user, with their open pages. It never ends that of the request.
 func (a *App) endOtherSessionsIf(ctx context.Context, tx *sql.Tx, isChosen func(OwnSession) bool) error {
-	own, err := listOwnSessions(ctx, tx, sessionViewerOf(ctx))
+	own, err := listOwnSessions(ctx, tx, UserOf(ctx).ID)
 	if err != nil {
 		return err
 	}
 	for _, s := range own {
-		if s.IsCurrent || !isChosen(s) {
+		if s.Hash == UserOf(ctx).Session || !isChosen(s) {
 			continue
 		}
 		const expire = `UPDATE sessions SET expires = 0, signed_in_as = $2 WHERE token_hash = $1` // OwnSessions follows signed_in_as

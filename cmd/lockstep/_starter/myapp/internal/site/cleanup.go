@@ -18,7 +18,7 @@ func init() {
 	DeleteExpired.Repeat(actors.Cron("17 * * * *", time.UTC), actors.None{})
 }
 
-// deleteExpired only frees space: each query that reads these tables checks the expiry itself.
+// deleteExpired only frees space and time: each query that reads these tables checks the expiry itself.
 func (a *App) deleteExpired(ctx context.Context, _ actors.JobCall[actors.None]) error {
 	now := time.Now()
 	for _, table := range []string{"sessions", "links", "email_change_links", "browsers", "attempts"} {
@@ -32,6 +32,9 @@ func (a *App) deleteExpired(ctx context.Context, _ actors.JobCall[actors.None]) 
 			AND invited_until <= $2 AND NOT disabled`
 	if err := a.db.exec(ctx, unconfirmed, now.Add(-unconfirmedLifetime).Unix(), now.Unix()); err != nil {
 		return fmt.Errorf("delete unconfirmed accounts: %w", err)
+	}
+	if err := a.fillSessionUsers(ctx); err != nil {
+		return fmt.Errorf("note the users of sessions: %w", err)
 	}
 	return nil
 }

@@ -1,7 +1,7 @@
 package site
 
-// This file decides who may get an account. The answer to a request for a link is the same for everyone, so that it reveals neither an
-// account nor an invitation. The decision is made again when the link is sent and when it is used, so closing a site also ends older links.
+// This file decides who may get an account. The answer to a request for a link is the same for everyone, so that it reveals no
+// account. The decision is made again when the link is sent and when it is used, so closing a site also ends older links.
 
 import (
 	"context"

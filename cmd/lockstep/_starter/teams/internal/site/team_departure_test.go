@@ -62,3 +62,13 @@ func TestInvitationOfATeamOpensAClosedSiteUnlessItsSenderIsDisabled(t *testing.T
 	page.Form(`form[action$="/accept"]`).Submit()
 	sitetest.Want(t, "switcher", page.Text(".team-switcher button"), "acme")
 }
+
+func TestDisabledOwnerDoesNotCountAsAnotherOne(t *testing.T) {
+	t.Parallel()
+	s, ada, _ := openTeamSite(t)
+	s.Join("ben", "acme", "owner")
+	sitetest.Must(t, s.setDisabled(t.Context(), "ben@example.com", true))
+	sitetest.Want(t, "Members marks him", ada.Load(acmePage).Text("#membership-"+s.idOfUser("ben")+" .badge"), "Disabled")
+	sitetest.Want(t, "ada's deletion is refused", tryOwnDeletion(ada, password) != "", true)
+	sitetest.Want(t, "owners", s.Count("memberships WHERE role = 'owner'"), 2)
+}

@@ -29,6 +29,8 @@ type Membership struct {
 	Name   string `db:"name"`
 	Email  string `db:"email"`
 	Role   string `db:"role"`
+
+	IsDisabled bool `db:"disabled"` // such an owner cannot manage the team
 }
 
 // invitationWarning ends the question before a user leaves, is removed or gets another role.
@@ -52,7 +54,7 @@ func (o MembershipOverview) hasOwner(userID string) bool {
 }
 
 func (o MembershipOverview) isLastOwner(userID string) bool {
-	isOtherOwner := func(m Membership) bool { return m.UserID != userID && m.Role == teamRoleOwner }
+	isOtherOwner := func(m Membership) bool { return m.UserID != userID && m.Role == teamRoleOwner && !m.IsDisabled }
 	return !slices.ContainsFunc(o.Members, isOtherOwner) && o.hasOwner(userID)
 }
 
@@ -140,7 +142,7 @@ func listMemberships(ctx context.Context, tx *sql.Tx, team TeamID) (MembershipOv
 		return MembershipOverview{}, err
 	}
 	const listJoined = `
-		SELECT m.user_id, u.name, u.email, m.role FROM memberships m JOIN users u ON u.id = m.user_id
+		SELECT m.user_id, u.name, u.email, m.role, u.disabled FROM memberships m JOIN users u ON u.id = m.user_id
 		WHERE m.team_id = $1 ORDER BY lower(u.name), u.email`
 	members, err := table.ReadAll[Membership](ctx, tx, listJoined, team)
 	if err != nil {
