@@ -13,6 +13,7 @@
 package socket
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"net/http"
@@ -78,8 +79,15 @@ func (s *Socket) Read() (message []byte, text bool, err error) {
 	if !s.waitForData() {
 		return nil, false, errEnded
 	}
-	kind, message, err := s.ws.Read(context.Background()) // closing the connection ends it, so it needs no timer
-	return message, kind == websocket.MessageText, err
+	kind, r, err := s.ws.Reader(context.Background()) // closing the connection ends it, so it needs no timer
+	if err != nil {
+		return nil, false, err
+	}
+	buf := readBuffers.Get().(*[readSize]byte) // most messages are pongs, for which io.ReadAll would allocate 512 bytes
+	defer readBuffers.Put(buf)
+	all := bytes.NewBuffer(buf[:0])
+	_, err = all.ReadFrom(r)
+	return bytes.Clone(all.Bytes()), kind == websocket.MessageText, err
 }
 
 var errEnded = errors.New("the connection has ended")

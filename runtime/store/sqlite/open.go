@@ -404,6 +404,9 @@ func (s *Store) configure(ctx context.Context, c *conn, reader bool) error {
 		"query_only = OFF",
 		"cache_size = -16384",
 	}
+	if reader {
+		pragmas = append(pragmas, "cache_size = -4096") // SQLite empties it after each commit of another connection
+	}
 	for _, p := range pragmas {
 		if err := c.run(ctx, "PRAGMA "+p); err != nil {
 			return fmt.Errorf("pragma %s: %w", p, err)

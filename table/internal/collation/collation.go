@@ -72,6 +72,7 @@ func readerOrder(tag language.Tag) func(a, b string) int {
 		a, b     []byte
 	}
 	pool := sync.Pool{New: func() any { return &workspace{collator: collate.New(tag)} }}
+	isPlain := hasPlainAlphabet(collate.New(tag))
 	return func(a, b string) int {
 		if a == b {
 			return 0
@@ -79,6 +80,9 @@ func readerOrder(tag language.Tag) func(a, b string) int {
 		a, b = cutCommonWords(a, b)
 		if x, y := leadingNumber(a), leadingNumber(b); x != "" && y != "" && x != y {
 			return cmp.Or(cmp.Compare(len(x), len(y)), strings.Compare(x, y))
+		}
+		if x, y := leadingLetter(a), leadingLetter(b); isPlain && x != 0 && y != 0 && x != y {
+			return cmp.Compare(x, y)
 		}
 		w := pool.Get().(*workspace)
 		defer pool.Put(w)
@@ -96,6 +100,29 @@ func cutCommonWords(a, b string) (restOfA, restOfB string) {
 		}
 	}
 	return a[start:], b[start:]
+}
+
+// hasPlainAlphabet reports whether the first of the letters a to z decides in a language. That fails for "ch" in Czech, and for "z" in Estonian.
+func hasPlainAlphabet(c *collate.Collator) bool {
+	for first := 'a'; first < 'z'; first++ {
+		for second := 'a'; second <= 'z'; second++ {
+			if c.CompareString(string([]rune{first, second}), string(first+1)) >= 0 || c.CompareString(string(first), string([]rune{first + 1, second})) >= 0 {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// leadingLetter returns the small form of the letter from a to z with which a text begins. It returns 0 if an accent may follow.
+func leadingLetter(text string) byte {
+	if text == "" || len(text) > 1 && text[1] >= utf8.RuneSelf {
+		return 0
+	}
+	if small := text[0] | 0x20; 'a' <= small && small <= 'z' {
+		return small
+	}
+	return 0
 }
 
 // leadingNumber returns the number with which a text begins, without leading zeros. It returns "" if digits of another script may follow.

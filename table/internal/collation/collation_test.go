@@ -34,14 +34,15 @@ func TestOrderFollowsTheLanguage(t *testing.T) {
 func TestShortcutsDecideAsTheCollatorDoes(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
-	parts := strings.Split("a|A|ä|c|h|ch|z|ß|ss| | |-|.|0|00|1|9|10|８|٣|é|e\u0301|Я", "|")
+	parts := strings.Split("a|A|ä|c|h|ch|z|aa|I|i|j|v|W|y|t|dzs|\u030a|ß|ss| | |-|.|0|00|1|9|10|８|٣|é|e\u0301|Я", "|")
 	randomText := func() (text string) {
 		for range random.IntN(4) {
 			text += parts[random.IntN(len(parts))]
 		}
 		return text
 	}
-	for _, tag := range []language.Tag{language.English, language.German, language.Swedish, language.Czech} {
+	for name := range strings.FieldsSeq("en de sv cs da et lt tr hu fi") {
+		tag := language.MustParse(name)
 		compare, collator := readerOrder(tag), collate.New(tag)
 		for range 20_000 {
 			start := randomText()

@@ -1,6 +1,7 @@
 -- name: Counters
 -- Returns the sums of counters, and the database's time under the empty name. A counter without rows has no sum (Q1).
-SELECT name, (SELECT sum(n)::bigint FROM lockstep.lockstep_row_changes WHERE source = name) FROM unnest(@names::text[]) name
+-- The inner SELECT hides the number of names. With few of them, PostgreSQL would otherwise plan each call again.
+SELECT name, (SELECT sum(n)::bigint FROM lockstep.lockstep_row_changes WHERE source = name) FROM unnest((SELECT @names::text[])) name
 UNION ALL
 SELECT '', (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint
 
@@ -9,7 +10,7 @@ SELECT '', (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::
 SELECT name, coalesce(
 	CASE WHEN strpos(name, '/#') > 0 THEN (SELECT sum(n)::bigint FROM lockstep.lockstep_key_changes WHERE source = name) END,
 	(SELECT sum(n)::bigint FROM lockstep.lockstep_row_changes WHERE source = name))
-FROM unnest(@names::text[]) name
+FROM unnest((SELECT @names::text[])) name
 UNION ALL
 SELECT '', (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint
 
