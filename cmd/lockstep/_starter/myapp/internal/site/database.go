@@ -104,19 +104,21 @@ func (db *database) eachRow(ctx context.Context, statement string, args []any, s
 	return rows.Err()
 }
 
-// valuesOf returns a table like (VALUES ($1, $2), ($3, $4)) with a row of texts for each key, and its arguments. It repeats the last row
-// up to a power of two, so that the database has few different statements to prepare.
-func valuesOf[K any](keys []K, columns func(K) []any) (values string, args []any) {
-	rows := make([]string, 1<<bits.Len(uint(len(keys)-1)))
-	for i := range rows {
+// parametersFor returns a list like "$1, $2" with an entry for each key, and its arguments. A key with several columns is like ($1, $2).
+// It repeats the last key up to a power of two, so that the database has few different statements to prepare.
+func parametersFor[K any](keys []K, columns func(K) []any) (list string, args []any) {
+	entries := make([]string, 1<<bits.Len(uint(len(keys)-1)))
+	for i := range entries {
 		var marks []string
 		for _, value := range columns(keys[min(i, len(keys)-1)]) {
 			args = append(args, value)
 			marks = append(marks, "$"+strconv.Itoa(len(args)))
 		}
-		rows[i] = "(" + strings.Join(marks, ", ") + ")"
+		if entries[i] = strings.Join(marks, ", "); len(marks) > 1 {
+			entries[i] = "(" + entries[i] + ")"
+		}
 	}
-	return "(VALUES " + strings.Join(rows, ", ") + ")", args
+	return strings.Join(entries, ", "), args
 }
 
 // rollBack ends a transaction unless it has committed. If that fails, the database discards the transaction with its connection.

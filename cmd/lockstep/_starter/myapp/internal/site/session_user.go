@@ -46,8 +46,8 @@ func (s *sessions) findUser(ctx context.Context) (User, error) {
 }
 
 func (db *database) findUsers(ctx context.Context, ids []string) (map[string]User, error) {
-	wanted, args := valuesOf(ids, func(id string) []any { return []any{id} })
-	users, err := readUsers(ctx, db, `users.id IN `+wanted, args...)
+	wanted, args := parametersFor(ids, func(id string) []any { return []any{id} })
+	users, err := readUsers(ctx, db, `users.id IN (`+wanted+`)`, args...)
 	found := map[string]User{}
 	for _, user := range users {
 		found[user.ID] = user
@@ -57,9 +57,10 @@ func (db *database) findUsers(ctx context.Context, ids []string) (map[string]Use
 
 // findSessions leaves out the sessions that were ended.
 func (db *database) findSessions(ctx context.Context, hashes []string) (map[string]bool, error) {
-	wanted, args := valuesOf(hashes, func(hash string) []any { return []any{hash} })
+	wanted, args := parametersFor(hashes, func(hash string) []any { return []any{hash} })
 	found := map[string]bool{}
-	err := db.eachRow(ctx, `SELECT token_hash FROM sessions WHERE expires > 0 AND token_hash IN `+wanted, args, func(row *sql.Rows) error {
+	find := `SELECT token_hash FROM sessions WHERE expires > 0 AND token_hash IN (` + wanted + `)`
+	err := db.eachRow(ctx, find, args, func(row *sql.Rows) error {
 		var hash string
 		err := row.Scan(&hash)
 		found[hash] = true

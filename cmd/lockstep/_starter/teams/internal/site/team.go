@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"strings"
 	"time"
 
 	"github.com/a-h/templ"
@@ -189,18 +188,20 @@ type teamAndUser struct {
 func readTeams(ctx context.Context, db table.Querier, keys []teamAndUser) (map[teamAndUser]Team, error) {
 	const read = `
 		SELECT t.id, t.name, m.role, m.role IN (SELECT role FROM earlier_team_roles) AS has_earlier_role, m.user_id
-		FROM %s AS wanted JOIN memberships m ON m.team_id = wanted.column1 AND m.user_id = wanted.column2 JOIN teams t ON t.id = m.team_id`
+		FROM (VALUES %s) AS wanted
+		JOIN memberships m ON m.team_id = wanted.column1 AND m.user_id = wanted.column2
+		JOIN teams t ON t.id = m.team_id`
 	type row struct {
 		Team
 		UserID string `db:"user_id"`
 	}
-	wanted, args := valuesOf(keys, func(key teamAndUser) []any {
+	wanted, args := parametersFor(keys, func(key teamAndUser) []any {
 		if !key.team.isWellFormed() {
 			return []any{nil, nil}
 		}
 		return []any{key.team, key.user}
 	})
-	rows, err := table.ReadAll[row](ctx, db, strings.Replace(read, "%s", wanted, 1), args...)
+	rows, err := table.ReadAll[row](ctx, db, fmt.Sprintf(read, wanted), args...)
 	found := map[teamAndUser]Team{}
 	for _, r := range rows {
 		found[teamAndUser{r.ID, r.UserID}] = r.Team
