@@ -134,6 +134,25 @@ func TestQ22_RegularChecksShareTheirReadsAndNoticeWhatNoTriggerCounts(t *testing
 	})
 }
 
+// The first poll of a counter reports a change, which the check finds harmless.
+func TestQ21_PageWithASlowRuleGetsItsUpdates(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		db.subscribe = []realtime.Middleware{func(next realtime.SubscribeFunc) realtime.SubscribeFunc {
+			return func(ctx context.Context, r actors.Request) error {
+				time.Sleep(1300 * time.Millisecond)
+				return next(ctx, r)
+			}
+		}}
+		o := openOffice(db, 2)
+		pages := []*webtest.Page{o.pageOf(0), o.pageOf(1, webtest.LongPolling())}
+		db.exec("UPDATE orders SET status = 'paid' WHERE id = 1")
+		pass(10 * time.Second)
+		for _, p := range pages {
+			wantText(t, p, "paid")
+		}
+	})
+}
+
 func TestTablesOfIdentitiesNeedANameAndAKey(t *testing.T) {
 	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
 		s, err := db.openStore(t.Context())

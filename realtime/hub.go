@@ -73,7 +73,7 @@ func newHub(c Config, o origin.Set) *Hub {
 	})
 	h.outbox = outbox.Config{MaxPending: c.MaxPending, Stall: c.WriteStall, Go: h.workers.Go, Logger: c.Logger, Metrics: c.Metrics}
 	h.clients.cfg = &h.cfg
-	h.rounds = alarms.New(h.startRound)
+	h.rounds = alarms.New(func(due []*page) { h.workers.Go(func() { h.checkRound(due) }) })
 	h.ticks = alarms.New(func(pages []*page) {
 		for _, p := range pages {
 			p.tick()

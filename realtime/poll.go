@@ -168,6 +168,7 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 			wait = outbox.CloseWrite // another goroutine adds the close code to the answer
 		}
 		t.wait(wait)
+		p.out.WaitForRelease()
 	}
 	http.NewResponseController(w).SetWriteDeadline(time.Now().Add(pollBodyTime))
 	w.Header().Set("Content-Type", "application/json")

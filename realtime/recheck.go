@@ -18,8 +18,6 @@ const (
 	roundsPerRecheck = 30
 	// soon is the time between the rounds for pages that may just have lost a right.
 	soon = 50 * time.Millisecond
-	// identityWait is how long such a check waits for the page's turn after a change of its user or session.
-	identityWait = time.Second
 )
 
 // checks plans when the policies are asked again about a page. Pages that are due together form a round, and share the reads of each Lookup.
@@ -37,9 +35,11 @@ type identitySource interface {
 }
 
 // followIdentity has the page checked after each change of its user or its session. It precedes the first subscribe, so none is missed.
+// The page gets nothing until that check has ended, because a slow component or rule can delay it.
 func (p *page) followIdentity() {
 	if source, ok := p.hub.cfg.Source.(identitySource); ok {
 		p.checks.unfollow = source.FollowIdentity(p.who.Principal, p.who.Session, func() {
+			p.out.Hold()
 			p.checks.identityChanged.Store(true)
 			p.checkSoon()
 		})
@@ -76,7 +76,6 @@ func (p *page) stopChecks() {
 type recheck struct {
 	identityChanged bool
 	answers         *preload.Answers // may be nil
-	answersEnd      time.Time
 }
 
 // beginRecheck returns the page's next check. If one is running, it returns false, and that one is followed by another.
@@ -87,7 +86,14 @@ func (p *page) beginRecheck() (recheck, bool) {
 	return recheck{identityChanged: p.checks.identityChanged.Swap(false)}, true
 }
 
-func (p *page) endRecheck() {
+func (p *page) endRecheck(c recheck) {
+	if c.identityChanged {
+		p.out.Release()
+	}
+	p.flush()
+	if p.checks.identityChanged.Load() { // again, and the next check releases it
+		p.out.Hold()
+	}
 	if p.checks.wanted.Swap(0) > 1 {
 		p.checkSoon()
 	} else if every := p.hub.cfg.Recheck; every > 0 {
@@ -98,46 +104,24 @@ func (p *page) endRecheck() {
 // recheck asks the policies about everything that the page shows. It takes a turn for each actor, so that updates of the page do not
 // wait for all of them. The caller has taken a slot of the hub's checks, which recheck gives back.
 func (p *page) recheck(c recheck) {
-	defer p.endRecheck()
-	release := sync.OnceFunc(func() { <-p.hub.checks })
-	defer release()
-	if !p.takeTurn(c, release) {
-		return
+	defer p.endRecheck(c)
+	freeSlot := sync.OnceFunc(func() { <-p.hub.checks })
+	defer freeSlot()
+	takeTurn := func() {
+		select {
+		case p.turn <- struct{}{}:
+		default:
+			freeSlot() // a busy page must delay no other
+			p.turn.Lock()
+		}
 	}
+	takeTurn()
 	all := slices.Clone(p.actors)
 	p.turn.Unlock()
 	for _, v := range all {
-		if !p.takeTurn(c, release) {
-			return
-		}
-		if time.Now().After(c.answersEnd) {
-			c.answers = nil
-		}
+		takeTurn()
 		p.recheckActor(v, c)
 		p.turn.Unlock()
-	}
-	p.flush()
-}
-
-// takeTurn takes the page's turn for a check. Before it waits, it calls release, so that a busy page delays no other. A page that stays
-// busy after a change of its identity would get shared HTML meanwhile, so its connection ends, and takeTurn returns false.
-func (p *page) takeTurn(c recheck, release func()) bool {
-	select {
-	case p.turn <- struct{}{}:
-		return true
-	default:
-		release()
-	}
-	var tooLate <-chan time.Time
-	if c.identityChanged {
-		tooLate = time.After(identityWait)
-	}
-	select {
-	case p.turn <- struct{}{}:
-		return true
-	case <-tooLate:
-		p.reconnect(ClosedRevoked, cookieTime)
-		return false
 	}
 }
 

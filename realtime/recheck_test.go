@@ -282,3 +282,92 @@ func TestQ21_DenialAtASubscribeChecksTheOtherObjects(t *testing.T) {
 		})
 	}
 }
+
+func TestQ21_RegularCheckThatWaitsDoesNotKeepADisabledUsersPage(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		var asked atomic.Int64
+		w.allow = func(ctx context.Context, _ actors.Request) error { asked.Add(1); return u.decide(viewerOf(ctx)) }
+		target := slowOwnPart(w, slow)
+		h := open(t, w, u.source)
+		bob := openCart(h, "bob", tN, target)
+		settle()
+		for n := asked.Load(); asked.Load() == n; { // until the first regular check
+			time.Sleep(10 * time.Millisecond)
+		}
+		time.Sleep(29500 * time.Millisecond)
+		slow.Store(true)
+		w.set(cart("a"), "m", 2)
+		time.Sleep(time.Second) // the second one waits
+		u.disable("bob")
+		time.Sleep(4 * time.Second)
+		w.set(cart("a"), "n", 777)
+		settle()
+		if got := bob.shows("s", tN); contains(got, "777") {
+			t.Errorf("bob got %s, which was committed 4 s after he was disabled", got)
+		}
+	})
+}
+
+// Only alice's page uses the slow Lookup.
+func TestQ22_SlowLookupOfAnotherPageDelaysNoCheck(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		l := slowLookup(u, func(ctx context.Context, _ []string) error {
+			if slow.Load() {
+				return pauseFor(ctx, 8*time.Second) // such as a locked table
+			}
+			return nil
+		})
+		w.allow = func(ctx context.Context, _ actors.Request) error {
+			if viewerOf(ctx) == "alice" {
+				return askLookups(ctx, l)
+			}
+			return u.decide(viewerOf(ctx))
+		}
+		h := open(t, w, u.source)
+		openCart(h, "alice", tN)
+		bob := openCart(h, "bob", tN)
+		settle()
+		slow.Store(true)
+		u.touch("alice") // or her regular check is in that round
+		u.disable("bob")
+		if took := timeToEnd(bob); took > 2*time.Second {
+			t.Errorf("bob's page, whose rule is instant, ended after %v", took)
+		}
+	})
+}
+
+// No render takes more than 100 ms, and no one loses a right. Pages wait for a slot of hub.renders while they have their turn.
+func TestQ21_HarmlessChangeEndsNoBusyPage(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		w.parts["own"] = part{audience: wire.PerViewer, observes: []string{"m"},
+			render: func(ctx context.Context, _ wire.RenderRequest, s state) (string, []wire.Target, error) {
+				if slow.Load() {
+					_ = pauseFor(ctx, 100*time.Millisecond)
+				}
+				return fmt.Sprint(s["m"]), nil, nil
+			}}
+		h := open(t, w, u.source)
+		var pages []*page
+		for i := range 400 {
+			pages = append(pages, openCart(h, fmt.Sprint("user", i), wire.Target{Component: "own"}))
+		}
+		settle()
+		slow.Store(true)
+		w.set(cart("a"), "m", 2)
+		time.Sleep(100 * time.Millisecond)
+		u.touch("user") // a burst in sessions, as from the hourly cleanup
+		time.Sleep(5 * time.Second)
+		closed := 0
+		for _, p := range pages {
+			if p.ended() != nil {
+				closed++
+			}
+		}
+		if closed > 0 {
+			t.Errorf("%d of %d pages were closed as revoked", closed, len(pages))
+		}
+	})
+}

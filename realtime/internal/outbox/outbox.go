@@ -85,6 +85,8 @@ type Outbox struct {
 	waiting    int           // bytes of updates
 	inFlight   int           // bytes that are being written
 	writing    bool          // a goroutine writes, or is about to
+	held       bool          // nothing is written until Release
+	draining   bool          // Drain was called
 	compresses bool          // the page can inflate frames
 	allowance  allowance     // of compression
 	progress   chan struct{} // closed when a batch was written
@@ -171,8 +173,11 @@ func (o *Outbox) WaitForRoom() {
 	o.mu.Unlock()
 }
 
-// Drain returns when everything that was queued before the call was written, or when the connection is over.
+// Drain returns when everything that was queued before the call was written, or when the connection is over. It overrides Hold for good.
 func (o *Outbox) Drain(j *socket.Joiner) {
+	o.mu.Lock()
+	o.draining = true
+	o.mu.Unlock()
 	o.Flush(j)
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -223,13 +228,18 @@ func (o *Outbox) takeAndUnlock() []*socket.Frame {
 // written notes that the batch in flight was written; o.mu is held.
 func (o *Outbox) written() {
 	o.inFlight, o.blocked = 0, time.Time{}
+	o.signalProgress()
+}
+
+func (o *Outbox) signalProgress() {
 	if o.progress != nil {
 		close(o.progress)
 		o.progress = nil
 	}
 }
 
-func (o *Outbox) empty() bool { return len(o.replies)+o.slots == 0 }
+// empty reports whether there is nothing to write now.
+func (o *Outbox) empty() bool { return len(o.replies)+o.slots == 0 || o.held && !o.draining }
 
 // Flush writes what waits. It does not wait for the page. Callers that write the same frames to many pages share a Joiner.
 func (o *Outbox) Flush(j *socket.Joiner) {

@@ -3,11 +3,17 @@ package preload_test
 import (
 	"context"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/lockstep-go/lockstep/realtime/internal/preload"
 )
 
-// The role changes after Read. A check may use the earlier one only if nothing else has shown the page the new one.
+func readFor(t *testing.T, log *preload.Log) *preload.Answers {
+	return &preload.Start([]*preload.Log{log}, func(read func(context.Context) error) { _ = read(t.Context()) })[0]
+}
+
+// The role changes after Start. A check may use the earlier one only if nothing else has shown the page the new one.
 func TestAnswerCountsUntilThePageHasANewerOne(t *testing.T) {
 	type page struct {
 		log  preload.Log
@@ -19,26 +25,24 @@ func TestAnswerCountsUntilThePageHasANewerOne(t *testing.T) {
 		want      string
 	}{
 		"nothing happens":     {func(*testing.T, *page) {}, "owner"},
+		"the answer is old":   {func(*testing.T, *page) { time.Sleep(2 * time.Second) }, "member"},
 		"the check has ended": {func(_ *testing.T, p *page) { p.ends() }, "member"},
 		"the page subscribes": {func(t *testing.T, p *page) { p.get(p.log.Context(t.Context())) }, "member"},
 		"a request reads":     {func(t *testing.T, p *page) { p.get(t.Context()) }, "owner"},
-		"a later round reads": {func(t *testing.T, p *page) { _, _ = preload.Read(t.Context(), []*preload.Log{&p.log}) }, "member"},
+		"a later round reads": {func(t *testing.T, p *page) { readFor(t, &p.log) }, "member"},
 	} {
-		t.Run(name, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			role := "owner"
 			roles := &preload.Reader{Read: func(context.Context, []any) ([]any, error) { return []any{role}, nil }}
 			p := &page{get: func(ctx context.Context) { _, _ = roles.Get(ctx, "ada") }}
 			ctx := p.log.Context(t.Context())
 			p.get(ctx)
-			answers, err := preload.Read(t.Context(), []*preload.Log{&p.log})
-			if err != nil {
-				t.Fatal(err)
-			}
+			answers := readFor(t, &p.log)
 			role = "member"
-			ctx, p.ends = answers[0].Lend(ctx)
+			ctx, p.ends = answers.Lend(ctx)
 			c.meanwhile(t, p)
 			if got, err := roles.Get(ctx, "ada"); got != c.want || err != nil {
-				t.Errorf("got %v, %v, want %s", got, err, c.want)
+				t.Errorf("%s: got %v, %v, want %s", name, got, err, c.want)
 			}
 		})
 	}

@@ -105,9 +105,11 @@ func cutCommonWords(a, b string) (restOfA, restOfB string) {
 // hasPlainAlphabet reports whether the first of the letters a to z decides in a language. That fails for "ch" in Czech, and for "z" in Estonian.
 func hasPlainAlphabet(c *collate.Collator) bool {
 	for first := 'a'; first < 'z'; first++ {
-		for second := 'a'; second <= 'z'; second++ {
-			if c.CompareString(string([]rune{first, second}), string(first+1)) >= 0 || c.CompareString(string(first), string([]rune{first + 1, second})) >= 0 {
-				return false
+		for _, second := range "abcdefghijklmnopqrstuvwxyz'" {
+			for _, pair := range [][2]string{{string(first) + string(second), string(first + 1)}, {string(first), string(first+1) + string(second)}} {
+				if c.CompareString(pair[0], strings.ToUpper(pair[1])) >= 0 || c.CompareString(strings.ToUpper(pair[0]), pair[1]) >= 0 {
+					return false
+				}
 			}
 		}
 	}
