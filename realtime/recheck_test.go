@@ -371,3 +371,26 @@ func TestQ21_HarmlessChangeEndsNoBusyPage(t *testing.T) {
 		}
 	})
 }
+
+func TestQ21_PageThatHasSyncedIsHeldToo(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u, slow := followUsers(w), new(atomic.Bool)
+		w.allow = func(ctx context.Context, _ actors.Request) error { return u.decide(viewerOf(ctx)) }
+		target := slowOwnPart(w, slow)
+		bob := openCart(open(t, w, u.source), "bob", tN, target)
+		u.touch("bob")
+		bob.send(wire.Command{Type: "sync", Number: 1})
+		time.Sleep(time.Second)
+		if len(bob.received("synced")) != 1 {
+			t.Fatal("the sync has no answer after a harmless change")
+		}
+		slow.Store(true)
+		w.set(cart("a"), "m", 2)
+		settle()
+		u.disable("bob")
+		w.set(cart("a"), "n", 777)
+		if took, got := timeToEnd(bob), bob.shows("s", tN); contains(got, "777") || took > 10*time.Second {
+			t.Errorf("bob's page shows %s, and has ended after %v", got, took)
+		}
+	})
+}

@@ -86,7 +86,7 @@ type Outbox struct {
 	inFlight   int           // bytes that are being written
 	writing    bool          // a goroutine writes, or is about to
 	held       bool          // nothing is written until Release
-	draining   bool          // Drain was called
+	batches    uint32        // that were taken from the queue
 	compresses bool          // the page can inflate frames
 	allowance  allowance     // of compression
 	progress   chan struct{} // closed when a batch was written
@@ -173,16 +173,21 @@ func (o *Outbox) WaitForRoom() {
 	o.mu.Unlock()
 }
 
-// Drain returns when everything that was queued before the call was written, or when the connection is over. It overrides Hold for good.
+// Drain returns when everything that was queued before the call was written, or when the connection is over.
 func (o *Outbox) Drain(j *socket.Joiner) {
 	o.mu.Lock()
-	o.draining = true
-	o.mu.Unlock()
-	o.Flush(j)
-	o.mu.Lock()
 	defer o.mu.Unlock()
-	for o.writing && o.ending == nil {
-		o.waitForProgress()
+	for before := o.batches; o.ending == nil; {
+		switch isTaken := o.batches != before || len(o.replies)+o.slots == 0; {
+		case isTaken && !o.writing:
+			return
+		case o.writing || o.held:
+			o.waitForProgress()
+		default:
+			o.mu.Unlock()
+			o.Flush(j)
+			o.mu.Lock()
+		}
 	}
 }
 
@@ -200,6 +205,7 @@ func (o *Outbox) waitForProgress() {
 // take empties the queue in the order of writing; o.mu is held.
 func (o *Outbox) take() []*socket.Frame {
 	o.countWrite()
+	o.batches++
 	batch := slices.Grow(o.replies, o.slots)[:len(o.replies)+o.slots]
 	for i := len(batch) - 1; o.last != nil; i-- {
 		s := o.last
@@ -239,7 +245,7 @@ func (o *Outbox) signalProgress() {
 }
 
 // empty reports whether there is nothing to write now.
-func (o *Outbox) empty() bool { return len(o.replies)+o.slots == 0 || o.held && !o.draining }
+func (o *Outbox) empty() bool { return len(o.replies)+o.slots == 0 || o.held }
 
 // Flush writes what waits. It does not wait for the page. Callers that write the same frames to many pages share a Joiner.
 func (o *Outbox) Flush(j *socket.Joiner) {
