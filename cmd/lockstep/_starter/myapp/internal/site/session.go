@@ -23,6 +23,8 @@ const sessionLifetime = 14 * 24 * time.Hour
 
 // User is the sender of a request. It is zero for a visitor who has not signed in. If you add a field, fill it in readUsers.
 type User struct {
+	passwordVersion int // a session is valid for one
+
 	ID    string
 	Email string
 	Name  string
@@ -30,8 +32,6 @@ type User struct {
 
 	Session        string // the hash of the session's token, which is no secret
 	SessionExpires time.Time
-
-	passwordVersion int
 }
 
 // readUsers returns the users whose rows meet a condition. Requests, open pages and jobs all get their user from it.

@@ -190,7 +190,7 @@ func readTeams(ctx context.Context, db table.Querier, keys []teamAndUser) (map[t
 		SELECT t.id, t.name, m.role, m.role IN (SELECT role FROM earlier_team_roles) AS has_earlier_role, m.user_id
 		FROM (VALUES %s) AS wanted
 		JOIN memberships m ON m.team_id = wanted.column1 AND m.user_id = wanted.column2
-		JOIN teams t ON t.id = m.team_id`
+		JOIN teams t ON t.id = m.team_id -- all teams of the keys`
 	type row struct {
 		Team
 		UserID string `db:"user_id"`
