@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgtype"
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -44,21 +45,22 @@ func (s *Store) Counters(ctx context.Context, names []string) (counters store.Co
 
 // counters queues a read of counters.
 func (p *pipe) counters(names []string, into *store.Counters) {
-	into.Sums = map[string]int64{}
+	into.Sums = make(map[string]int64, len(names))
 	read := countersRead
 	if tables.HasKeyCounters(names) {
 		read = allCountersRead
 	}
+	var name string // for all rows, of which a poll has a hundred
+	var sum pgtype.Int8
+	targets := []any{&name, &sum}
 	p.query(read, func(rows pgx.Rows) error {
-		var name string
-		var sum *int64
-		if err := rows.Scan(&name, &sum); err != nil || sum == nil {
+		if err := rows.Scan(targets...); err != nil || !sum.Valid {
 			return err
 		}
 		if name == "" {
-			into.Now = mailbox.Time(*sum)
+			into.Now = mailbox.Time(sum.Int64)
 		} else {
-			into.Sums[name] = *sum
+			into.Sums[name] = sum.Int64
 		}
 		return nil
 	}, names, p.store.offset.Load())

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
@@ -124,8 +125,23 @@ func ReadAll[T any](ctx context.Context, db statement.Querier, query string, arg
 	return all, err
 }
 
+// structColumns has the []column of each reflect.Type that ReadInto has filled. Nothing changes them.
+var structColumns sync.Map
+
+// cachedColumnsOf is columnsOf for a struct that is read again and again, as by a rule in each request.
+func cachedColumnsOf(row reflect.Type) ([]column, error) {
+	if known, ok := structColumns.Load(row); ok {
+		return known.([]column), nil
+	}
+	columns, err := columnsOf(row)
+	if err == nil {
+		structColumns.Store(row, columns)
+	}
+	return columns, err
+}
+
 func columnsOfResult(result *sql.Rows, row reflect.Type) ([]column, error) {
-	fields, err := columnsOf(row)
+	fields, err := cachedColumnsOf(row)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +149,7 @@ func columnsOfResult(result *sql.Rows, row reflect.Type) ([]column, error) {
 	if err != nil {
 		return nil, err
 	}
-	var columns []column
+	columns := make([]column, 0, len(names))
 	for _, name := range names {
 		i := slices.IndexFunc(fields, func(c column) bool { return c.db == name })
 		if i < 0 {
