@@ -70,24 +70,41 @@ func TestPagesEndAlthoughRevokeFailsAtFirst(t *testing.T) {
 	}
 }
 
-func TestSlowRequestDoesNotUndoASignOut(t *testing.T) {
-	s := openSite(t)
-	ada := s.User("ada")
-	address, err := url.Parse(s.URL("/"))
-	sitetest.Must(t, err)
-	cookies := ada.Client().Jar.Cookies(address)
-	r := httptest.NewRequest(http.MethodGet, "/", nil)
-	for _, cookie := range cookies {
-		r.AddCookie(cookie)
-	}
-	slow := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		s.Post(ada, "/sign-out", `{}`)
-		s.sessions.Put(r.Context(), "theme", "dark")
-	})
-	s.sessions.LoadAndSave(slow).ServeHTTP(httptest.NewRecorder(), r)
+func TestSlowRequestDoesNotBringItsSessionBack(t *testing.T) {
+	for cause, c := range map[string]struct {
+		meanwhile func(s site, ada *webtest.Visitor)
+		page      string
+		theme     string
+	}{
+		"nothing":  {func(site, *webtest.Visitor) {}, "/account", "dark"},
+		"sign-out": {func(s site, ada *webtest.Visitor) { s.Post(ada, "/sign-out", `{}`) }, signInURL("/account"), ""},
+		"DELETE":   {func(s site, _ *webtest.Visitor) { s.Exec(`DELETE FROM sessions`) }, signInURL("/account"), ""},
+	} {
+		t.Run(cause, func(t *testing.T) {
+			s := openSite(t)
+			ada := s.User("ada")
+			address, err := url.Parse(s.URL("/"))
+			sitetest.Must(t, err)
+			cookies := ada.Client().Jar.Cookies(address)
+			serve := func(handler http.HandlerFunc) {
+				r := httptest.NewRequest(http.MethodGet, "/", nil)
+				for _, cookie := range cookies {
+					r.AddCookie(cookie)
+				}
+				s.sessions.LoadAndSave(handler).ServeHTTP(httptest.NewRecorder(), r)
+			}
+			serve(func(_ http.ResponseWriter, r *http.Request) {
+				c.meanwhile(s, ada)
+				s.sessions.Put(r.Context(), "theme", "dark")
+			})
 
-	ada.Client().Jar.SetCookies(address, cookies) // as the slow request's answer does
-	sitetest.Want(t, "page", ada.Get("/").URL(), "/sign-in")
+			ada.Client().Jar.SetCookies(address, cookies) // as the slow request's answer does
+			sitetest.Want(t, "page", ada.Get("/account").URL(), c.page)
+			serve(func(_ http.ResponseWriter, r *http.Request) {
+				sitetest.Want(t, "theme", s.sessions.GetString(r.Context(), "theme"), c.theme)
+			})
+		})
+	}
 }
 
 // The session ends after loadUser has accepted the request of a connection, so EndPages has not found the page.
@@ -297,4 +314,34 @@ func TestStyleSheetHidesNotesWhenAnotherUserSignsIn(t *testing.T) {
 
 func (s site) onlyAccount() (account, error) {
 	return accountFrom(s.db.QueryRow(selectAccount))
+}
+
+// storeHistory gives a user as many entries of the history as deleted rows. Each of these rows names the user.
+func (s site) storeHistory(name string, count int) {
+	numbers := fmt.Sprintf(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d) `, count)
+	s.Exec(numbers+`INSERT INTO row_history (id, owner, created, table_name, row_id, number, user_id, kind, changes)
+		SELECT id || i, id, 1, 'notes', name || i, 1, id, 'insert', '{}' FROM n, users WHERE name = $1`, name)
+	s.Exec(numbers+`INSERT INTO deleted_rows (id, owner, created, table_name, row_id, user_id, deletion, title, content)
+		SELECT id || i, id, 9e18, 'notes', name || i, id, 'd', 'Note', '{"owner":"' || id || '"}' FROM n, users WHERE name = $1`, name)
+}
+
+// On SQLite, one statement for a long history would hold up all writers, and then exceed the time limit of a write.
+func TestLongHistoryOfADeletedUserIsErasedInParts(t *testing.T) {
+	s := openSite(t)
+	ada := s.User("ada")
+	s.User("ben")
+	s.storeHistory("ada", 2500)
+	s.storeHistory("ben", 3)
+	s.Exec(`CREATE TABLE kept_rows (deleted_id text REFERENCES deleted_rows)`)
+	s.Exec(`INSERT INTO kept_rows VALUES ($1)`, s.idOfUser("ada")+"999")
+
+	// One of her deleted rows is still needed, which only a later part notices.
+	sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
+	sitetest.Want(t, "users, without a placeholder", s.Count("users"), 1)
+	s.Exec(`DELETE FROM kept_rows`)
+	for end := time.Now().Add(time.Minute); s.Count("deleted_rows") > 3 && time.Now().Before(end); {
+		time.Sleep(20 * time.Millisecond)
+	}
+	sitetest.Want(t, "entries of the history", s.Count("row_history"), 3)
+	sitetest.Want(t, "deleted rows", s.Count("deleted_rows"), 3)
 }

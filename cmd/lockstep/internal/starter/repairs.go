@@ -91,4 +91,8 @@ var repairs = []Repair{
 			"If you have your own copy of ui.FileField, give its views.Field the stored file in place of nil.",
 		Files: []string{"internal/ui/file.templ"},
 	},
+	{
+		Text:  "If SQL deleted a session during a request that put a value into it, its user stayed signed in.",
+		Files: []string{site + "session.go"},
+	},
 }

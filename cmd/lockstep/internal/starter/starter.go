@@ -30,7 +30,7 @@ const (
 const SiteFolder = "internal/site"
 
 // revision orders the starters, so that an update never goes back. A test says when to raise it. The starter of 0.5 has revision 0.
-const revision = 16
+const revision = 17
 
 // requires has the versions with which the starter is tested, of the modules that it imports. The next version of go-mail needs a later
 // Go than Lockstep does, and that of goose raises modernc.org/libc beyond the version that the SQLite driver asks for.

@@ -36,6 +36,14 @@ func (in OwnDeletion) Validate(p *actors.Problems) {
 
 var DeleteOwnAccount = views.DefineForm[OwnDeletion]("delete_own_account")
 
+// ErasedUser is the input of EraseUserHistory.
+type ErasedUser struct {
+	UserID string `json:"user_id"`
+}
+
+// EraseUserHistory deletes the next part of a deleted user's history.
+var EraseUserHistory = actors.Job[ErasedUser]("erase_user_history")
+
 func (a *App) ownDeletionRoutes(r chi.Router) {
 	r.Get("/account/delete", a.live.Page(web.Show(ownDeletionPage)))
 	r.Post("/account/delete", web.HandleCommand(a.live, DeleteOwnAccount, a.deleteOwnAccount, web.Answer{
@@ -76,10 +84,8 @@ func (a *App) eraseUser(ctx context.Context, tx *sql.Tx, acc account) error {
 			return err
 		}
 	}
-	for _, history := range []string{"row_history", "deleted_rows"} { // their column owner is no foreign key
-		if _, err := tx.ExecContext(ctx, `DELETE FROM `+history+` WHERE owner = $1`, acc.id); err != nil {
-			return fmt.Errorf("delete the user's %s: %w", history, err)
-		}
+	if err := a.erasePartOfHistory(ctx, tx, acc.id); err != nil {
+		return err
 	}
 	if err := a.replaceUserByPlaceholder(ctx, tx, acc.id); err != nil {
 		return fmt.Errorf("replace the references to the user: %w", err)
@@ -88,6 +94,34 @@ func (a *App) eraseUser(ctx context.Context, tx *sql.Tx, acc account) error {
 		return err
 	}
 	return EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: acc.id})
+}
+
+// erasePartOfHistory deletes some of a user's entries and deleted rows, and leaves the others to a job, because on SQLite all writers
+// wait for it. Purge does not find these rows: their column owner is no foreign key.
+func (a *App) erasePartOfHistory(ctx context.Context, tx *sql.Tx, userID string) error {
+	const partSize = 1000
+	for _, history := range []string{"row_history", "deleted_rows"} {
+		erase := `DELETE FROM ` + history + ` WHERE id IN (SELECT id FROM ` + history + ` WHERE owner = $1 LIMIT $2)`
+		result, err := tx.ExecContext(ctx, erase, userID, partSize)
+		if err != nil {
+			return fmt.Errorf("delete the user's %s: %w", history, err)
+		}
+		erased, err := result.RowsAffected()
+		if err != nil {
+			return fmt.Errorf("delete the user's %s: %w", history, err)
+		}
+		if erased == partSize {
+			pause := actors.Available(actors.In(50 * time.Millisecond)) // for the writers of other processes
+			return EraseUserHistory.Enqueue(ctx, a.rt, ErasedUser{UserID: userID}, pause)
+		}
+	}
+	return nil
+}
+
+func (a *App) eraseUserHistory(ctx context.Context, job actors.JobCall[ErasedUser]) error {
+	return a.TransactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error {
+		return a.erasePartOfHistory(ctx, tx, job.In.UserID)
+	})
 }
 
 // closeUser ends all access, frees the address, and makes new references to the user wait for the transaction.
@@ -157,6 +191,7 @@ func (a *App) replaceUserByPlaceholder(ctx context.Context, tx *sql.Tx, userID s
 			return err
 		}
 	}
-	// A row that can still be restored has its references in JSON.
-	return replace("deleted_rows", `content LIKE '%"' || $1 || '"%'`, `content = replace(content, '"' || $1 || '"', '"' || $2 || '"')`)
+	// A row that others can still restore has its references in JSON.
+	const namesUser = `coalesce(owner, '') <> $1 AND content LIKE '%"' || $1 || '"%'`
+	return replace("deleted_rows", namesUser, `content = replace(content, '"' || $1 || '"', '"' || $2 || '"')`)
 }

@@ -75,6 +75,7 @@ func (a *App) runtimeConfig() runtime.Config {
 		SendSiteInvitation.By(a.sendSiteInvitation),
 		SendEmailChangeLink.By(a.sendEmailChangeLink),
 		SendEmailChangeNotice.By(a.sendEmailChangeNotice),
+		EraseUserHistory.By(a.eraseUserHistory),
 		EndPages.By(a.endPages),
 		DeleteExpired.By(a.deleteExpired),
 	}

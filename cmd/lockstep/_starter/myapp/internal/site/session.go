@@ -157,6 +157,19 @@ func failSession(w http.ResponseWriter, r *http.Request, err error) {
 	http.Error(w, "Please try again in a moment.", http.StatusServiceUnavailable)
 }
 
+type sentTokenKey struct{}
+
+// LoadAndSave is the middleware of scs. It also gives the store the token that the browser has sent.
+func (s *sessions) LoadAndSave(next http.Handler) http.Handler {
+	next = s.SessionManager.LoadAndSave(next)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if cookie, err := r.Cookie(s.Cookie.Name); err == nil {
+			r = r.WithContext(context.WithValue(r.Context(), sentTokenKey{}, cookie.Value))
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
 // loadUser puts the session's user into the context.
 func (s *sessions) loadUser(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -214,7 +227,7 @@ func (a *App) endPages(ctx context.Context, job actors.JobCall[OpenPages]) error
 	return a.rt.Revoke(ctx, actors.Revocation{Principal: job.In.UserID, Session: job.In.Session})
 }
 
-// expireSession keeps the row until the next cleanup. Otherwise a slow request that changes the session would create it again.
+// expireSession ends a session. The next cleanup deletes its row.
 const expireSession = `UPDATE sessions SET expires = 0 WHERE token_hash = $1`
 
 // sessionStore keeps the sessions of scs in SQLite or PostgreSQL, under the hashes of their tokens.
@@ -237,11 +250,15 @@ func (s sessionStore) FindCtx(ctx context.Context, token string) ([]byte, bool, 
 	return data, true, nil
 }
 
+// CommitCtx inserts a row only for a new token. Otherwise a slow request could bring back a session that was deleted meanwhile.
 func (s sessionStore) CommitCtx(ctx context.Context, token string, data []byte, expires time.Time) error {
-	const save = `
+	save := `
 		INSERT INTO sessions (token_hash, data, expires, signed_in_as) VALUES ($1, $2, $3, $4)
 		ON CONFLICT (token_hash) DO UPDATE SET data = excluded.data, expires = excluded.expires, signed_in_as = excluded.signed_in_as
 		WHERE sessions.expires > 0`
+	if ctx.Value(sentTokenKey{}) == token {
+		save = `UPDATE sessions SET data = $2, expires = $3, signed_in_as = $4 WHERE token_hash = $1 AND expires > 0`
+	}
 	userID, _ := valuesOfSession(data)["user_id"].(string)
 	return s.db.exec(ctx, save, digest(token), data, expires.Unix(), userID)
 }
