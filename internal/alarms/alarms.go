@@ -13,8 +13,15 @@ import (
 // Alarm is the place of an item in one Queue, which guards it. Its zero value is not set.
 type Alarm[T any] struct {
 	item  T
-	at    time.Time
-	place int // in the heap, from 1; 0 if it is not set
+	group *group[T] // nil if it is not set
+	place int       // in the group
+}
+
+// group has the alarms of one time, at least one. Most times are rounded, so the heap has few groups and rarely changes.
+type group[T any] struct {
+	at     time.Duration // after the start of the queue
+	place  int           // in the heap
+	alarms []*Alarm[T]
 }
 
 // Queue has the alarms that are set. It is safe for concurrent use.
@@ -23,13 +30,14 @@ type Queue[T any] struct {
 	start time.Time
 
 	mu     sync.Mutex
-	alarms byTime[T]
+	groups map[time.Duration]*group[T]
+	sorted byTime[T]   // the same groups
 	timer  *time.Timer // nil before the first alarm
 }
 
 // New returns a queue that calls ring with the items whose time has come. Each call has a goroutine of its own, and may use the queue.
 func New[T any](ring func(due []T)) *Queue[T] {
-	return &Queue[T]{ring: ring, start: time.Now()}
+	return &Queue[T]{ring: ring, start: time.Now(), groups: map[time.Duration]*group[T]{}}
 }
 
 // Round returns the last time up to at that is a multiple of step after the start of the queue.
@@ -41,50 +49,70 @@ func (q *Queue[T]) Round(at time.Time, step time.Duration) time.Time {
 func (q *Queue[T]) Set(a *Alarm[T], item T, at time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	switch {
-	case a.place == 0:
-		a.item, a.at = item, at
-		heap.Push(&q.alarms, a)
-	case at.Before(a.at):
-		a.at = at
-		heap.Fix(&q.alarms, a.place-1)
-	default:
+	after := max(at.Sub(q.start), 0)
+	if a.group != nil && a.group.at <= after {
 		return
 	}
-	if a.place == 1 {
-		q.arm()
+	q.remove(a)
+	g := q.groups[after]
+	if g == nil {
+		g = &group[T]{at: after}
+		q.groups[after] = g
+		if heap.Push(&q.sorted, g); g.place == 0 {
+			q.arm()
+		}
 	}
+	a.item, a.group, a.place = item, g, len(g.alarms)
+	g.alarms = append(g.alarms, a)
 }
 
 // Cancel unsets an alarm. A call of ring that has begun may still have its item.
 func (q *Queue[T]) Cancel(a *Alarm[T]) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if place := a.place; place > 0 {
-		heap.Remove(&q.alarms, place-1)
-		if place == 1 {
-			q.arm()
-		}
+	q.remove(a)
+}
+
+// remove takes an alarm out of its group, if it has one. q.mu is held.
+func (q *Queue[T]) remove(a *Alarm[T]) {
+	g := a.group
+	if g == nil {
+		return
+	}
+	last := len(g.alarms) - 1
+	g.alarms[a.place], g.alarms[last].place = g.alarms[last], a.place
+	g.alarms[last], g.alarms, a.group = nil, g.alarms[:last], nil
+	if last > 0 {
+		return
+	}
+	wasFirst := g.place == 0
+	delete(q.groups, g.at)
+	if heap.Remove(&q.sorted, g.place); wasFirst {
+		q.arm()
 	}
 }
 
-// arm sets the timer to the first alarm. q.mu is held.
+// arm sets the timer to the first group. q.mu is held.
 func (q *Queue[T]) arm() {
 	switch {
-	case q.timer == nil:
-		q.timer = time.AfterFunc(time.Until(q.alarms[0].at), q.fire)
-	case len(q.alarms) == 0:
+	case len(q.sorted) == 0:
 		q.timer.Stop()
+	case q.timer == nil:
+		q.timer = time.AfterFunc(q.sorted[0].at-time.Since(q.start), q.fire)
 	default:
-		q.timer.Reset(time.Until(q.alarms[0].at))
+		q.timer.Reset(q.sorted[0].at - time.Since(q.start))
 	}
 }
 
 func (q *Queue[T]) fire() {
 	var due []T
 	q.mu.Lock()
-	for now := time.Now(); len(q.alarms) > 0 && !q.alarms[0].at.After(now); {
-		due = append(due, heap.Pop(&q.alarms).(*Alarm[T]).item)
+	for now := time.Since(q.start); len(q.sorted) > 0 && q.sorted[0].at <= now; {
+		g := heap.Pop(&q.sorted).(*group[T])
+		delete(q.groups, g.at)
+		for _, a := range g.alarms {
+			due, a.group = append(due, a.item), nil
+		}
 	}
 	q.arm()
 	q.mu.Unlock()
@@ -94,25 +122,24 @@ func (q *Queue[T]) fire() {
 }
 
 // byTime implements heap.Interface.
-type byTime[T any] []*Alarm[T]
+type byTime[T any] []*group[T]
 
 func (h byTime[T]) Len() int           { return len(h) }
-func (h byTime[T]) Less(i, j int) bool { return h[i].at.Before(h[j].at) }
+func (h byTime[T]) Less(i, j int) bool { return h[i].at < h[j].at }
 
 func (h byTime[T]) Swap(i, j int) {
 	h[i], h[j] = h[j], h[i]
-	h[i].place, h[j].place = i+1, j+1
+	h[i].place, h[j].place = i, j
 }
 
 func (h *byTime[T]) Push(item any) {
-	a := item.(*Alarm[T])
-	*h = append(*h, a)
-	a.place = len(*h)
+	g := item.(*group[T])
+	g.place, *h = len(*h), append(*h, g)
 }
 
 func (h *byTime[T]) Pop() any {
 	last := len(*h) - 1
-	a := (*h)[last]
-	(*h)[last], *h, a.place = nil, (*h)[:last], 0
-	return a
+	g := (*h)[last]
+	(*h)[last], *h = nil, (*h)[:last]
+	return g
 }
