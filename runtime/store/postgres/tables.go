@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"sync/atomic"
 
@@ -20,6 +19,7 @@ import (
 )
 
 var (
+	beginSnapshot    = declare("BeginSnapshot")
 	countersRead     = declare("Counters")
 	allCountersRead  = declare("AllCounters")
 	counterAdd       = declare("CounterAdd")
@@ -79,30 +79,41 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 	}
 	defer c.Close()
 	defer s.watchLent(ctx, c.Conn(), new(atomic.Bool))()
-	s.statements.Add(2) // BEGIN and ROLLBACK
-	tx, err := c.Conn().BeginTx(ctx, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly})
+	tx, err := newWriteTx(ctx, c.Conn(), nil)
 	if err != nil {
 		return result, translate("begin to read rows", err)
 	}
-	defer tx.Rollback(ctx) // if it fails, the pool closes the connection
+	defer s.endSnapshot(ctx, c.Conn()) // if it fails, the pool closes the connection
+	defer tx.close()
 	p := &pipe{to: tx, ctx: ctx, store: s, inAppTx: true}
+	p.add(beginSnapshot, nil)
 	p.counters(r.Counters, &result.Counters)
 	if err := p.sync(); err != nil {
 		return store.RowsResult{}, translate("read change counters", err)
 	}
 	server := c.Conn().PgConn()
 	stop := context.AfterFunc(ctx, func() { cancelAndDisconnect(server) }) // r.Read may give its statements another context
-	defer stop()                                                           // if it is too late, Rollback fails
+	defer stop()                                                           // if it is too late, endSnapshot fails
 	if r.SQL {
 		err = lend.Read(ctx, c, nil, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
 	} else {
-		err = r.Read(ctx, snapshotTx{tx})
+		err = r.Read(ctx, tx)
 	}
 	if err != nil || !r.FindTables {
 		return result, err
 	}
 	err = s.findTables(ctx, tx, r.Counters, &result)
 	return result, translate("find the tables that were read", err)
+}
+
+// endSnapshot rolls back the transaction of ReadRows, unless it has ended.
+func (s *Store) endSnapshot(ctx context.Context, c *pgx.Conn) error {
+	if c.PgConn().TxStatus() == 'I' {
+		return nil
+	}
+	s.statements.Add(1)
+	_, err := c.Exec(ctx, "ROLLBACK")
+	return err
 }
 
 // findTables fills Tables and WithoutTenant of a result. It names the tables after it has rolled tx back, because the read function may
@@ -118,7 +129,7 @@ func (s *Store) findTables(ctx context.Context, tx pgx.Tx, counters []string, re
 			return err
 		}
 	}
-	if err := tx.Rollback(ctx); err != nil && !errors.Is(err, pgx.ErrTxClosed) {
+	if err := s.endSnapshot(ctx, tx.Conn()); err != nil {
 		return err
 	}
 	return s.queryRow(ctx, tx.Conn(), nameTables, []any{counters, s.cfg.Schema, s.cfg.Prefix, ids, catalog{s}.counterTables()}, &result.Tables)
@@ -136,12 +147,6 @@ func (s *Store) rowReader(ctx context.Context) (*stdlib.Conn, error) {
 	}
 	return c.(*stdlib.Conn), nil
 }
-
-// snapshotTx is a transaction that the read function cannot end.
-type snapshotTx struct{ pgx.Tx }
-
-func (snapshotTx) Commit(context.Context) error   { return nil }
-func (snapshotTx) Rollback(context.Context) error { return nil }
 
 // lockedRelations returns the ids of the relations that this transaction has read. Ids below 16384 belong to the system.
 const lockedRelations = `SELECT ARRAY(

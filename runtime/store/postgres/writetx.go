@@ -9,8 +9,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// writeTx is the pgx.Tx that a commit action or the function of WriteRows gets. The store begins and ends the transaction in batches with
-// its own statements, which a Tx of pgx cannot do. The function cannot end it, and cannot use it after it has returned.
+// writeTx is the pgx.Tx that a commit action, or the function of WriteRows or ReadRows, gets. The store begins and ends the transaction in
+// batches with its own statements, which a Tx of pgx cannot do. The function cannot end it, and cannot use it after it has returned.
 type writeTx struct {
 	handles
 	refusal error       // of Commit and Rollback

@@ -50,3 +50,7 @@ WITH ended AS (
 	RETURNING source, n)
 INSERT INTO lockstep.lockstep_key_changes AS c (source, session, n) SELECT source, 0, sum(n) FROM ended GROUP BY source ORDER BY source
 ON CONFLICT (source, session) DO UPDATE SET n = c.n + excluded.n
+
+-- name: BeginSnapshot
+-- Begins a transaction whose snapshot is taken by its first read (Q2).
+BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY

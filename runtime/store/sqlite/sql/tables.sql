@@ -1,12 +1,12 @@
 -- name: Counters
--- Returns the counters whose names are in a JSON array (Q1).
-SELECT source, n FROM lockstep_row_changes WHERE source IN (SELECT value FROM json_each(@names))
+-- Returns the counters whose names are in a JSON array (Q1). With IN, SQLite would first build an index of the names.
+SELECT source, n FROM json_each(@names) CROSS JOIN lockstep_row_changes ON source = value
 
 -- name: AllCounters
 -- Is like Counters, but also finds the counters of keys.
-SELECT source, n FROM lockstep_row_changes WHERE source IN (SELECT value FROM json_each(@names))
+SELECT source, n FROM json_each(@names) CROSS JOIN lockstep_row_changes ON source = value
 UNION ALL
-SELECT source, n FROM lockstep_key_changes WHERE source IN (SELECT value FROM json_each(@names))
+SELECT source, n FROM json_each(@names) CROSS JOIN lockstep_key_changes ON source = value
 
 -- name: KeyRows
 -- Returns the counters of keys whose names are in a JSON array, with their lists (Q20). There is only one session.
