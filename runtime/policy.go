@@ -41,7 +41,7 @@ func (rt *Runtime) MayQuery(ctx context.Context, r actors.Request) error {
 // askToRead is ask for a request that may be about a live query. It adds the query's parameters, and prefers the policy of its group.
 func (rt *Runtime) askToRead(ctx context.Context, name string, policy func(context.Context, actors.Request) error, r actors.Request) (err error) {
 	if q := rt.queries.Find(r.Type); q != nil {
-		if r.Input, err = rule.Input(ctx, r.Type, r.ID, q.LiveQuery.Decode); err != nil {
+		if r.Input, err = rt.queries.Parameters(q, r.ID); err != nil {
 			return err
 		}
 		if q.Policy != nil {

@@ -11,19 +11,12 @@ import (
 type Check struct {
 	mu      sync.Mutex
 	allowed []question
-	inputs  []decoded
 }
 
 type question struct {
 	policy  any
 	subject Subject
 	id      string
-}
-
-// decoded is the input of the questions about one result of a live query.
-type decoded struct {
-	typ, id string
-	input   any
 }
 
 // checking is the context of one question of a Check. The Check is no value of that context, so a context that is derived from it does
@@ -58,23 +51,4 @@ func Ask(ctx context.Context, policy any, subject Subject, decide Func, id strin
 		c.allowed = append(c.allowed, q)
 	}
 	return err
-}
-
-// Input returns what decode makes of the id of a live query's result. Within a Check, it calls decode only once.
-func Input(ctx context.Context, typ, id string, decode func(id string) (any, error)) (any, error) {
-	current, ok := ctx.(checking)
-	if !ok {
-		return decode(id)
-	}
-	c := current.check
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if i := slices.IndexFunc(c.inputs, func(d decoded) bool { return d.typ == typ && d.id == id }); i >= 0 {
-		return c.inputs[i].input, nil
-	}
-	input, err := decode(id)
-	if err == nil {
-		c.inputs = append(c.inputs, decoded{typ, id, input})
-	}
-	return input, err
 }

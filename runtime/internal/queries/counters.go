@@ -47,33 +47,34 @@ func (r *result) watchTables() {
 }
 
 // watchKey adds a copy of a watch to each counter that follows a key of its table. e.mu is held.
-func (e *Engine) watchKey(like watch, key string) (added []*watch) {
+func (e *Engine) watchKey(like watch, key string) []*watch {
 	table := *like.table
 	names := e.cfg.Store.CountersOf(table, key)
-	if table.Exact {
-		last := len(names) - 1
-		added = append(added, e.watch(like, names[last], e.exact.Fingerprint(table, key)))
-		names = names[:last]
-	}
+	exact := len(names) - 1 // the place of the counter that lists keys, if the table has one
 	if e.triggers.mayUseBuckets(table) {
 		names = append(names, e.cfg.Store.CountersOf(withBuckets(table), key)[1:]...) // the first is that of the table
 	}
-	for _, name := range names {
-		added = append(added, e.watch(like, name, ""))
+	copies := slices.Repeat([]watch{like}, len(names)) // one object for the garbage collector
+	if table.Exact {
+		copies[exact].fingerprint = e.exact.Fingerprint(table, key)
+	}
+	added := make([]*watch, len(names))
+	for i, name := range names {
+		added[i] = &copies[i]
+		e.watch(added[i], name)
 	}
 	return added
 }
 
-// watch adds a copy of a watch to one counter. e.mu is held.
-func (e *Engine) watch(w watch, name, fingerprint string) *watch {
+// watch adds a watch to one counter. e.mu is held.
+func (e *Engine) watch(w *watch, name string) {
 	c := e.counters[name]
 	if c == nil {
 		c = &counter{name: name, watches: map[string][]*watch{}}
 		e.counters[name] = c
 	}
-	w.counter, w.fingerprint, w.has, w.rights = c, fingerprint, unknown, unknown
-	w.place, c.watches[fingerprint] = int32(len(c.watches[fingerprint])), append(c.watches[fingerprint], &w) //nolint:gosec // there are far fewer
-	return &w
+	w.counter, w.has, w.rights = c, unknown, unknown
+	w.place, c.watches[w.fingerprint] = int32(len(c.watches[w.fingerprint])), append(c.watches[w.fingerprint], w) //nolint:gosec // there are far fewer
 }
 
 // unwatchTables removes a result from its counters. engine.mu is held.

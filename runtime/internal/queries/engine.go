@@ -227,11 +227,18 @@ func (e *Engine) result(a actors.Address) (*result, error) {
 	if q == nil {
 		return nil, &actors.UnknownType{Type: a.Type}
 	}
-	keys, err := q.keys(a.ID)
+	parameters, err := q.LiveQuery.Decode(a.ID)
+	if err != nil {
+		return nil, err
+	}
+	keys, err := q.keys(parameters)
 	if err != nil {
 		return nil, err
 	}
 	r := &result{engine: e, query: q, address: a, keys: keys, wake: make(chan struct{}, 1)}
+	if isImmutable(q.LiveQuery.Parameters) {
+		r.parameters = parameters
+	}
 	r.watchTables()
 	e.results[a] = r
 	return r, nil

@@ -62,13 +62,9 @@ func (q *Query) check() error {
 	return errors.Join(problems...)
 }
 
-// keys returns the value of the key for each of the query's tables, or "" if the table has none. id is the JSON of the parameters.
-func (q *Query) keys(id string) ([]string, error) {
-	parameters, err := q.LiveQuery.Decode(id)
-	if err != nil {
-		return nil, err
-	}
-	keys := make([]string, len(q.tables))
+// keys returns the value of the key for each of the query's tables, or "" if the table has none.
+func (q *Query) keys(parameters any) (keys []string, err error) {
+	keys = make([]string, len(q.tables))
 	for i, table := range q.tables {
 		if table.Key != "" {
 			if keys[i], err = q.LiveQuery.Keys[table.Name].Value(parameters); err != nil {

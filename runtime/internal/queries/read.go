@@ -96,9 +96,9 @@ func (e *Engine) readSource(ctx context.Context, r *result, got *reading) (count
 	return counters, r.callFunction(ctx, r.query.source, got)
 }
 
-// callFunction calls the function of the query with its own copy of the parameters, and sets rows and ran of got.
+// callFunction calls the function of the query, and sets rows and ran of got.
 func (r *result) callFunction(ctx context.Context, tx any, got *reading) error {
-	parameters, err := r.query.LiveQuery.Decode(r.address.ID)
+	parameters, err := r.engine.Parameters(r.query, r.address.ID)
 	if err != nil {
 		return err
 	}

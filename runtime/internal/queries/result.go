@@ -35,12 +35,13 @@ const (
 
 // result is what a query returns for one value of its parameters.
 type result struct {
-	engine  *Engine
-	query   *Query
-	address actors.Address
-	keys    []string      // for the tables of the query
-	wake    chan struct{} // ends the wait for a slot
-	alarm   alarms.Alarm[*result]
+	engine     *Engine
+	query      *Query
+	address    actors.Address
+	parameters any           // nil unless they are immutable
+	keys       []string      // for the tables of the query
+	wake       chan struct{} // ends the wait for a slot
+	alarm      alarms.Alarm[*result]
 
 	// Guarded by engine.mu.
 	awake         bool // its goroutine runs, or the result has ended
