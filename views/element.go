@@ -107,6 +107,9 @@ func nameEnd(text []byte) int {
 // finish prepares HTML for browsers. They ignore a newline directly after <pre> and <textarea>, so finish doubles it. It returns an
 // error that names the fix if there is a target in a place where browsers drop its element. Call it once, for the outermost element.
 func (s *scope) finish(text []byte) ([]byte, error) {
+	if !bytes.Contains(text, []byte(targetAttribute)) && !bytes.Contains(text, []byte(">\n")) {
+		return text, nil // most components have neither, and reading their tags takes a tenth of a render
+	}
 	var out []byte
 	copied := 0
 	option := false // inside of an <option>

@@ -85,19 +85,25 @@ func appendStored(stream, text []byte, ends bool) []byte {
 	return stream
 }
 
+// compressor writes into its own buffer.
+type compressor struct {
+	*flate.Writer
+	blocks bytes.Buffer
+}
+
 // compressors are shared, because each has more than a megabyte. At other levels than BestSpeed, each Reset would clear half of that.
 var compressors = sync.Pool{New: func() any {
 	w, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
-	return w
+	return &compressor{Writer: w}
 }}
 
 // Compress returns blocks of DEFLATE with a text, as a Part has them.
 func Compress(text []byte) []byte {
-	w := compressors.Get().(*flate.Writer)
-	defer compressors.Put(w)
-	var blocks bytes.Buffer
-	w.Reset(&blocks)
-	_, _ = w.Write(text) // a bytes.Buffer accepts everything
-	_ = w.Flush()
-	return blocks.Bytes()
+	c := compressors.Get().(*compressor)
+	defer compressors.Put(c)
+	c.blocks.Reset()
+	c.Reset(&c.blocks)
+	_, _ = c.Write(text) // a bytes.Buffer accepts everything
+	_ = c.Flush()
+	return bytes.Clone(c.blocks.Bytes())
 }

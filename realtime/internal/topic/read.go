@@ -114,7 +114,11 @@ func (t *Topic) observe(snap actors.Snapshot) {
 	}
 	if old != nil && (old.Snapshot.Instance != snap.Instance || old.Snapshot.Revision >= snap.Revision) {
 		t.epoch++
-		if t.forked = t.instances[snap.Instance]; t.forked {
+		if t.replaced == nil {
+			t.replaced = map[string]bool{}
+		}
+		t.replaced[old.Snapshot.Instance] = old.Snapshot.Instance != ""
+		if t.forked = t.replaced[snap.Instance]; t.forked {
 			t.topics.restored.Store(new(time.Now()))
 		}
 		t.current = nil
@@ -128,7 +132,6 @@ func (t *Topic) observe(snap actors.Snapshot) {
 			}
 		}
 	}
-	t.instances[snap.Instance] = snap.Instance != ""
 	t.latest = &View{Snapshot: snap, epoch: t.epoch}
 	if t.current == nil {
 		t.current, t.followed, t.covered = t.latest, lastBroadcast(snap), snap.Revision

@@ -50,7 +50,7 @@ func (t *text) pack(b *textBudget) *text {
 	if len(t.plain) < socket.MinPart {
 		return t
 	}
-	packed := &text{packed: bytes.Clone(socket.Compress([]byte(t.plain))), size: t.size}
+	packed := &text{packed: socket.Compress([]byte(t.plain)), size: t.size}
 	if !admit(b, packed, len(packed.packed)) {
 		return t
 	}

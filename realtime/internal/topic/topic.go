@@ -36,7 +36,7 @@ type Topic struct {
 	isUntidy  bool // tidyAlarm is set
 	tidyAlarm alarms.Alarm[*Topic]
 
-	instances map[string]bool // that were seen
+	replaced map[string]bool // the instances of earlier epochs; nil if there are none
 }
 
 // Target is a component or value that stands directly in an Object, in one language. So pages in different languages share no HTML.

@@ -98,7 +98,7 @@ func (ts *Topics) Subscribe(a actors.Address, p Page) *Subscription {
 	defer ts.mu.Unlock()
 	t := ts.all[a]
 	if t == nil {
-		t = &Topic{Actor: a, topics: ts, subs: map[*Subscription]bool{}, targets: map[string]*Target{}, instances: map[string]bool{}}
+		t = &Topic{Actor: a, topics: ts, subs: map[*Subscription]bool{}, targets: map[string]*Target{}}
 		// Pages subscribe again after a restore, so the topic that found it may have ended. Rows of the lost history can still arrive.
 		restored := ts.restored.Load()
 		t.forked = restored != nil && time.Since(*restored) < time.Minute
