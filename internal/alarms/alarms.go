@@ -10,6 +10,9 @@ import (
 	"time"
 )
 
+// maxWait keeps the sums of durations from overflowing.
+const maxWait = 100 * 365 * 24 * time.Hour
+
 // Alarm is the place of an item in one Queue, which guards it. Its zero value is not set.
 type Alarm[T any] struct {
 	item  T
@@ -49,7 +52,8 @@ func (q *Queue[T]) Round(at time.Time, step time.Duration) time.Time {
 func (q *Queue[T]) Set(a *Alarm[T], item T, at time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	after := max(at.Sub(q.start), 0)
+	now := time.Now() // at may be a time of the wall clock alone, which can have jumped since the start
+	after := now.Sub(q.start) + min(max(at.Sub(now), -maxWait), maxWait)
 	if a.group != nil && a.group.at <= after {
 		return
 	}

@@ -45,3 +45,21 @@ func TestEachAlarmRingsOnceAtItsEarliestTime(t *testing.T) {
 		}
 	})
 }
+
+func TestAlarmsOfFarTimesRingAtOnceOrNever(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		rung := make(chan string, 2)
+		q := alarms.New(func(due []string) {
+			for _, item := range due {
+				rung <- item
+			}
+		})
+		time.Sleep(time.Hour)
+		q.Set(new(alarms.Alarm[string]), "future", time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC))
+		q.Set(new(alarms.Alarm[string]), "past", time.Time{})
+		time.Sleep(time.Hour)
+		if len(rung) != 1 || <-rung != "past" {
+			t.Error("want only the alarm of the past")
+		}
+	})
+}
