@@ -42,7 +42,7 @@ type Hub struct {
 
 	workers workers.Pool
 	answers chan struct{} // limits the pages that are answered at the same time
-	checks  chan struct{} // limits the pages whose policies are checked again, so that these never delay updates
+	checks  chan struct{} // limits the pages whose policies are checked again, so that these take no slot of an update
 	waiting atomic.Int64  // pages that wait for answers
 	renders chan struct{} // limits the pages for whose viewers components are rendered
 

@@ -163,11 +163,9 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 		if h.revoked.count.Load() != revocations {
 			p.reconnect(ClosedRevoked, 1)
 		}
-		wait := min(max(time.Duration(body.Wait)*time.Millisecond, 0), maxPollWait)
-		if p.out.Over() {
-			wait = outbox.CloseWrite // another goroutine adds the close code to the answer
+		if !p.out.Over() {
+			t.wait(min(max(time.Duration(body.Wait)*time.Millisecond, 0), maxPollWait))
 		}
-		t.wait(wait)
 		p.out.WaitForRelease()
 	}
 	http.NewResponseController(w).SetWriteDeadline(time.Now().Add(pollBodyTime))
@@ -182,6 +180,9 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 	j := socket.NewJoiner()
 	p.out.Drain(j) // the HTML of these versions may still be in the outbox
 	j.Release()
+	if p.out.Over() { // which may have dropped that HTML, so the answer needs the close code
+		t.waitForClose()
+	}
 	p.remember(body, versions)
 	w.Write(t.response(versions, pause))
 }
@@ -252,6 +253,14 @@ func (t *poll) wait(d time.Duration) {
 	select {
 	case <-t.over:
 	case <-time.After(gatherPoll):
+	}
+}
+
+// waitForClose returns when another goroutine has added the close code of an outbox that is over.
+func (t *poll) waitForClose() {
+	select {
+	case <-t.over:
+	case <-time.After(outbox.CloseWrite):
 	}
 }
 

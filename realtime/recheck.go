@@ -18,14 +18,17 @@ const (
 	roundsPerRecheck = 30
 	// soon is the time between the rounds for pages that may just have lost a right.
 	soon = 50 * time.Millisecond
+	// maxUnchecked is how old an unchecked change of a page's user may be while the page gets its frames. Without that time, a user whose
+	// row changes during each check would get none.
+	maxUnchecked = time.Second
 )
 
 // checks plans when the policies are asked again about a page. Pages that are due together form a round, and share the reads of each Lookup.
 type checks struct {
 	alarm           alarms.Alarm[*page]
-	identityChanged atomic.Bool  // the row of the page's principal or session may have changed since the last check began
-	wanted          atomic.Int32 // checks since the running one began, including that one
-	unfollow        func()       // ends followIdentity; may be nil
+	identityChanged atomic.Pointer[time.Time] // the first change of the page's principal or session since the last check began, or nil
+	wanted          atomic.Int32              // checks since the running one began, including that one
+	unfollow        func()                    // ends followIdentity; may be nil
 	lookups         preload.Log
 }
 
@@ -40,7 +43,7 @@ func (p *page) followIdentity() {
 	if source, ok := p.hub.cfg.Source.(identitySource); ok {
 		p.checks.unfollow = source.FollowIdentity(p.who.Principal, p.who.Session, func() {
 			p.out.Hold()
-			p.checks.identityChanged.Store(true)
+			p.checks.identityChanged.CompareAndSwap(nil, new(time.Now()))
 			p.checkSoon()
 		})
 	}
@@ -83,15 +86,15 @@ func (p *page) beginRecheck() (recheck, bool) {
 	if p.checks.wanted.Add(1) > 1 {
 		return recheck{}, false
 	}
-	return recheck{identityChanged: p.checks.identityChanged.Swap(false)}, true
+	return recheck{identityChanged: p.checks.identityChanged.Swap(nil) != nil}, true
 }
 
 func (p *page) endRecheck(c recheck) {
-	if c.identityChanged {
+	if again := p.checks.identityChanged.Load(); c.identityChanged && (again == nil || time.Since(*again) < maxUnchecked) {
 		p.out.Release()
 	}
 	p.flush()
-	if p.checks.identityChanged.Load() { // again, and the next check releases it
+	if p.checks.identityChanged.Load() != nil { // again, and the next check releases it
 		p.out.Hold()
 	}
 	if p.checks.wanted.Swap(0) > 1 {

@@ -394,3 +394,86 @@ func TestQ21_PageThatHasSyncedIsHeldToo(t *testing.T) {
 		}
 	})
 }
+
+// slowLastAnswer gives a user's next check an early decision and a late end. It returns the user's page.
+func slowLastAnswer(t *testing.T, w *testApp, u *followedUsers, name string, delay time.Duration) *page {
+	var asked, perCheck atomic.Int64
+	w.allow = func(ctx context.Context, _ actors.Request) error {
+		err := u.decide(name)
+		if n, all := asked.Add(1), perCheck.Load(); err == nil && all > 0 && n%all == 0 {
+			_ = pauseFor(ctx, delay)
+		}
+		return err
+	}
+	p := openCart(open(t, w, u.source), name, tN)
+	settle()
+	asked.Store(0)
+	u.touch(name)
+	time.Sleep(time.Second)
+	perCheck.Store(asked.Load())
+	return p
+}
+
+func TestQ21_UserWhoIsDisabledDuringASlowCheckGetsNoLaterCommit(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u := followUsers(w)
+		bob := slowLastAnswer(t, w, u, "bob", 4*time.Second)
+		u.touch("bob")
+		time.Sleep(200 * time.Millisecond)
+		u.disable("bob")
+		time.Sleep(3 * time.Second)
+		w.set(cart("a"), "n", 777)
+		timeToEnd(bob)
+		if got := bob.shows("s", tN); contains(got, "777") {
+			t.Errorf("bob got %s, which was committed 3 s after he was disabled", got)
+		}
+	})
+}
+
+func TestQ21_UserWhoChangesDuringEachCheckGetsUpdates(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		u := followUsers(w)
+		bob := slowLastAnswer(t, w, u, "bob", 300*time.Millisecond)
+		for i := range 30 {
+			if u.touch("bob"); i == 10 {
+				w.set(cart("a"), "n", 777)
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+		if got := bob.shows("s", tN); !contains(got, "777") {
+			t.Errorf("2 s after a commit, bob has %s", got)
+		}
+	})
+}
+
+// The end drops the held frames. Without its close code, the page would take their versions for those that it shows.
+func TestQ21_PollThatEndsWhileItIsHeldHasTheCloseCode(t *testing.T) {
+	for range 200 { // two goroutines race for the answer
+		bubble(t, func(t *testing.T, w *testApp) {
+			u, lost := followUsers(w), new(atomic.Bool)
+			w.allow = func(ctx context.Context, _ actors.Request) error {
+				if !lost.Load() {
+					return nil
+				}
+				_ = pauseFor(ctx, 100*time.Millisecond)
+				return errRefused
+			}
+			h := open(t, w, u.source)
+			scopes := []wire.Subscribe{{Scope: "s", Token: h.token("alice", "session", cart("a"), tN)}}
+			poll := func(wait int) pollAnswer {
+				commands := []any{wire.Command{Type: "sub", Number: 1, Scopes: scopes}}
+				answer, _, _ := h.request(t.Context(), "alice", "session", map[string]any{"protocol": []string{wire.Subprotocol}, "wait": wait, "commands": commands})
+				return answer
+			}
+			scopes[0].Version = poll(0).Versions["s"]
+			time.AfterFunc(950*time.Millisecond, func() {
+				lost.Store(true)
+				u.touch("alice")
+				w.set(cart("a"), "n", 777)
+			})
+			if answer := poll(1000); answer.Close == nil {
+				t.Fatalf("the answer has no close code, and the versions %v", answer.Versions)
+			}
+		})
+	}
+}
