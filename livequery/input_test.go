@@ -7,10 +7,13 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -54,5 +57,31 @@ func TestParametersThatAVisitorChoosesNeverCause500(t *testing.T) {
 		if log := a.log.String(); strings.Contains(log, "level=ERROR") {
 			t.Errorf("the log has errors:\n%s", log)
 		}
+	})
+}
+
+func TestRuleAndFunctionMayChangeTheSliceInTheirParameters(t *testing.T) {
+	type selection struct {
+		Of struct{ Statuses []string }
+	}
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		count := livequery.New("count", func(ctx context.Context, tx *sql.Tx, s selection) (n string, err error) {
+			err = tx.QueryRowContext(ctx, "SELECT count(*) FROM orders WHERE status = ?", s.Of.Statuses[0]).Scan(&n)
+			clear(s.Of.Statuses)
+			return n, err
+		}, "orders")
+		onlyOpen := count.Readers(func(_ context.Context, s selection) error {
+			defer clear(s.Of.Statuses)
+			return actors.AllowIf(s.Of.Statuses[0] == "open")
+		})
+		a := db.startConfig(runtime.Config{Types: []actors.AnyType{count}, Policy: actors.Rules(onlyOpen), InstallTriggers: true})
+		var open selection
+		open.Of.Statuses = []string{"open"}
+		p := a.open(object(count.With(open), views.Component1("number", count, paragraph)))
+		wantText(t, p, "2")
+		pass(time.Minute)
+		db.exec("UPDATE orders SET status = 'open'")
+		pass(time.Second)
+		wantText(t, p, "3")
 	})
 }
