@@ -102,15 +102,14 @@ func (a *App) erasePartOfHistory(ctx context.Context, tx *sql.Tx, userID string)
 	const partSize = 1000
 	for _, history := range []string{"row_history", "deleted_rows"} {
 		erase := `DELETE FROM ` + history + ` WHERE id IN (SELECT id FROM ` + history + ` WHERE owner = $1 LIMIT $2)`
-		result, err := tx.ExecContext(ctx, erase, userID, partSize)
-		if err != nil {
+		if _, err := tx.ExecContext(ctx, erase, userID, partSize); err != nil {
 			return fmt.Errorf("delete the user's %s: %w", history, err)
 		}
-		erased, err := result.RowsAffected()
-		if err != nil {
-			return fmt.Errorf("delete the user's %s: %w", history, err)
+		var hasMore bool // a part is also smaller if the cleanup deletes some of its rows
+		if err := tx.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM `+history+` WHERE owner = $1)`, userID).Scan(&hasMore); err != nil {
+			return fmt.Errorf("look for the user's %s: %w", history, err)
 		}
-		if erased == partSize {
+		if hasMore {
 			pause := actors.Available(actors.In(50 * time.Millisecond)) // for the writers of other processes
 			return EraseUserHistory.Enqueue(ctx, a.rt, ErasedUser{UserID: userID}, pause)
 		}

@@ -104,7 +104,7 @@ func (db *database) eachRow(ctx context.Context, statement string, args []any, s
 	return rows.Err()
 }
 
-// parametersFor returns a list like "$1, $2" with an entry for each key, and its arguments. A key with several columns is like ($1, $2).
+// parametersFor returns a list like "($1, $2), ($3, $4)" with the columns of each key, and its arguments. The list suits IN and VALUES.
 // It repeats the last key up to a power of two, so that the database has few different statements to prepare.
 func parametersFor[K any](keys []K, columns func(K) []any) (list string, args []any) {
 	entries := make([]string, 1<<bits.Len(uint(len(keys)-1)))
@@ -114,9 +114,7 @@ func parametersFor[K any](keys []K, columns func(K) []any) (list string, args []
 			args = append(args, value)
 			marks = append(marks, "$"+strconv.Itoa(len(args)))
 		}
-		if entries[i] = strings.Join(marks, ", "); len(marks) > 1 {
-			entries[i] = "(" + entries[i] + ")"
-		}
+		entries[i] = "(" + strings.Join(marks, ", ") + ")"
 	}
 	return strings.Join(entries, ", "), args
 }

@@ -48,7 +48,7 @@ func (s *sessions) findUser(ctx context.Context) (User, error) {
 func (db *database) findUsers(ctx context.Context, ids []string) (map[string]User, error) {
 	wanted, args := parametersFor(ids, func(id string) []any { return []any{id} })
 	users, err := readUsers(ctx, db, `users.id IN (`+wanted+`)`, args...)
-	found := map[string]User{}
+	found := make(map[string]User, len(users))
 	for _, user := range users {
 		found[user.ID] = user
 	}
@@ -58,8 +58,10 @@ func (db *database) findUsers(ctx context.Context, ids []string) (map[string]Use
 // findSessions leaves out the sessions that were ended.
 func (db *database) findSessions(ctx context.Context, hashes []string) (map[string]bool, error) {
 	wanted, args := parametersFor(hashes, func(hash string) []any { return []any{hash} })
-	found := map[string]bool{}
-	find := `SELECT token_hash FROM sessions WHERE expires > 0 AND token_hash IN (` + wanted + `)`
+	found := make(map[string]bool, len(hashes))
+	// With IN or a join, PostgreSQL would read all sessions while there are only some thousand.
+	find := `SELECT column1 FROM (VALUES ` + wanted + `) AS wanted
+		WHERE (SELECT expires FROM sessions WHERE token_hash = column1) > 0`
 	err := db.eachRow(ctx, find, args, func(row *sql.Rows) error {
 		var hash string
 		err := row.Scan(&hash)
