@@ -52,14 +52,10 @@ func (h *Hub) nextBeat(now time.Time) time.Time {
 // setAlarm sets the alarm to the next of the times; clocks.mu is held.
 func (p *page) setAlarm() {
 	c := &p.clocks
-	var next time.Time
 	for _, at := range []time.Time{c.beat, c.retry, c.expires} {
-		if !at.IsZero() && (next.IsZero() || at.Before(next)) {
-			next = at
+		if c.running && !at.IsZero() {
+			p.hub.ticks.Set(&c.alarm, p, at) // the queue compares them, also after a jump of the wall clock
 		}
-	}
-	if c.running && !next.IsZero() {
-		p.hub.ticks.Set(&c.alarm, p, next)
 	}
 }
 

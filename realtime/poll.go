@@ -261,6 +261,7 @@ func (t *poll) waitForClose() {
 	select {
 	case <-t.over:
 	case <-time.After(outbox.CloseWrite):
+		_ = t.Close() // it cannot fail
 	}
 }
 
@@ -333,14 +334,9 @@ func (t *poll) CloseWith(code int, reason string, _ time.Time) {
 	}
 }
 
-// Close implements outbox.Transport.
+// Close implements outbox.Transport. The client may still get the answer, so that makes it start again.
 func (t *poll) Close() error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if !t.ended {
-		t.ended, t.frames = true, nil
-		close(t.over)
-	}
+	t.CloseWith(closeRestart, strconv.Itoa(returnWithin(0)), time.Time{})
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package realtime
 
 import (
+	"cmp"
 	"errors"
 	"math/rand/v2"
 	"slices"
@@ -25,11 +26,13 @@ const (
 
 // checks plans when the policies are asked again about a page. Pages that are due together form a round, and share the reads of each Lookup.
 type checks struct {
-	alarm           alarms.Alarm[*page]
-	identityChanged atomic.Pointer[time.Time] // the first change of the page's principal or session since the last check began, or nil
-	wanted          atomic.Int32              // checks since the running one began, including that one
-	unfollow        func()                    // ends followIdentity; may be nil
-	lookups         preload.Log
+	alarm    alarms.Alarm[*page]
+	wanted   atomic.Int32 // checks since the running one began, including that one
+	unfollow func()       // ends followIdentity; may be nil
+	lookups  preload.Log
+
+	mu              sync.Mutex // also orders each Hold and Release of the page's outbox
+	identityChanged time.Time  // the first change of the page's principal or session since the last check began, or zero
 }
 
 // identitySource is a Source that follows the rows of principals and sessions. *runtime.Runtime implements it.
@@ -42,8 +45,10 @@ type identitySource interface {
 func (p *page) followIdentity() {
 	if source, ok := p.hub.cfg.Source.(identitySource); ok {
 		p.checks.unfollow = source.FollowIdentity(p.who.Principal, p.who.Session, func() {
+			p.checks.mu.Lock()
 			p.out.Hold()
-			p.checks.identityChanged.CompareAndSwap(nil, new(time.Now()))
+			p.checks.identityChanged = cmp.Or(p.checks.identityChanged, time.Now())
+			p.checks.mu.Unlock()
 			p.checkSoon()
 		})
 	}
@@ -86,16 +91,31 @@ func (p *page) beginRecheck() (recheck, bool) {
 	if p.checks.wanted.Add(1) > 1 {
 		return recheck{}, false
 	}
-	return recheck{identityChanged: p.checks.identityChanged.Swap(nil) != nil}, true
+	p.checks.mu.Lock()
+	defer p.checks.mu.Unlock()
+	c := recheck{identityChanged: !p.checks.identityChanged.IsZero()}
+	p.checks.identityChanged = time.Time{}
+	return c, true
+}
+
+// holdIfUnchecked holds the page's frames if a change of its user has waited for a check for the time d, and otherwise releases them.
+func (p *page) holdIfUnchecked(d time.Duration) {
+	p.checks.mu.Lock()
+	defer p.checks.mu.Unlock()
+	if since := p.checks.identityChanged; !since.IsZero() && time.Since(since) >= d {
+		p.out.Hold()
+	} else {
+		p.out.Release()
+	}
 }
 
 func (p *page) endRecheck(c recheck) {
-	if again := p.checks.identityChanged.Load(); c.identityChanged && (again == nil || time.Since(*again) < maxUnchecked) {
-		p.out.Release()
+	if c.identityChanged {
+		p.holdIfUnchecked(maxUnchecked)
 	}
 	p.flush()
-	if p.checks.identityChanged.Load() != nil { // again, and the next check releases it
-		p.out.Hold()
+	if c.identityChanged {
+		p.holdIfUnchecked(0)
 	}
 	if p.checks.wanted.Swap(0) > 1 {
 		p.checkSoon()
