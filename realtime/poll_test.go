@@ -1,11 +1,14 @@
 package realtime_test
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync"
 	"testing"
@@ -253,6 +256,31 @@ func TestPollOfAnotherVersionIsClosed(t *testing.T) {
 		a, _, err := h.request(t.Context(), "alice", "session", map[string]any{"protocol": []string{"lockstep.v9", wire.AnyVersion}})
 		if err != nil || a.Close == nil || a.Close.Code != wire.CloseVersion || a.Close.Reason != wire.Subprotocol {
 			t.Errorf("answered %+v, %v, want close code %d and %s", a, err, wire.CloseVersion, wire.Subprotocol)
+		}
+	})
+}
+
+// An application cancels its BaseContext at a shutdown, while the client still waits for the answer.
+func TestPollWhoseContextEndsTellsTheClientToStartAgain(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		h := open(t, w)
+		sub := wire.Command{Type: "sub", Number: 1, Scopes: []wire.Subscribe{{Scope: "s", Token: h.token("", "", cart("a"), tN)}}}
+		poll := func(ctx context.Context) (answer pollAnswer) {
+			body := must(json.Marshal(map[string]any{"protocol": []string{wire.Subprotocol}, "wait": 5000, "commands": []any{sub}}))
+			r := httptest.NewRequestWithContext(ctx, http.MethodPost, "http://shop.example/poll", bytes.NewReader(body))
+			r.Header = http.Header{"Origin": {"http://shop.example"}, "Content-Type": {"application/json"}}
+			recorded := httptest.NewRecorder()
+			h.hub.PollHandler().ServeHTTP(recorded, r)
+			if err := json.Unmarshal(recorded.Body.Bytes(), &answer); err != nil {
+				t.Fatal(err)
+			}
+			return answer
+		}
+		sub.Scopes[0].Version = poll(t.Context()).Versions["s"]
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		if answer := poll(ctx); answer.Close == nil || answer.Close.Code != 1012 {
+			t.Errorf("the answer has the close %v and the versions %v, want the code 1012", answer.Close, answer.Versions)
 		}
 	})
 }
