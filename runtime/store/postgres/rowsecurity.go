@@ -50,7 +50,7 @@ func (s *Store) findTablesWithoutTenant(ctx context.Context, tx pgx.Tx) ([]strin
 	if err := s.queryRow(ctx, tx, policyInputs, nil, &withFunction); err != nil {
 		return nil, err
 	}
-	if err := tx.Rollback(ctx); err != nil {
+	if err := s.endSnapshot(ctx, tx.Conn()); err != nil {
 		return nil, err
 	}
 	if err := s.queryRow(ctx, tx.Conn(), policyInputs, nil, &without); err != nil || !slices.Equal(withFunction, without) {
