@@ -31,12 +31,12 @@ each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed 
 # test_flags has the words of TESTFLAGS in quotes, so that neither make nor the shell reads the $ or | of a pattern.
 test_flags = $(foreach flag,$(subst ",,$(subst ',,$(value TESTFLAGS))),'$(flag)')
 
-# internal/suite says which folders each suite has. PACKAGES=./web/... selects some of them, and TESTFLAGS='-run S1_ -v' goes to "go test".
+# internal/testing/suite says which folders each suite has. PACKAGES=./web/... selects some of them, and TESTFLAGS='-run S1_ -v' goes to "go test".
 test: ## the library on SQLite and one journey through the shop; it needs only Go, and ends with what it has left out
-	@go run ./internal/suite run test $(PACKAGES) $(test_flags)
+	@go run ./internal/testing/suite run test $(PACKAGES) $(test_flags)
 
 $(SUITES:%=test-%): test-%: ## the other suites, which fail if a server or a browser is missing
-	@go run ./internal/suite run $* $(PACKAGES) $(test_flags)
+	@go run ./internal/testing/suite run $* $(PACKAGES) $(test_flags)
 
 suites: $(SUITES:%=test-%) ## all of them, one after another
 
@@ -78,16 +78,16 @@ old-gin: ## the recipes for existing applications with Gin 1.10, whose response 
 full: $(FULL_PARTS) ## a night's work before a release; each part takes less than an hour, and "make -k full" goes on after a failure
 
 full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases; ROUNDS for the slow random tests
-	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run $* $(PACKAGES) -count=1 $(test_flags)
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/testing/suite run $* $(PACKAGES) -count=1 $(test_flags)
 
 full-ledger-Chromium: ROUNDS = 250
 full-ledger-Firefox full-ledger-WebKit: ROUNDS = 100
 $(LEDGER_PARTS): full-ledger-%: ## ROUNDS of each kind in one browser
-	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run forms ./static/internal/ledgertest -count=1 -run /$* $(test_flags)
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/testing/suite run forms ./static/internal/ledgertest -count=1 -run /$* $(test_flags)
 
 full-update: ROUNDS = 10
 full-update: ## ROUNDS of random edits before an update, from each release
-	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/suite run starter ./cmd/lockstep -count=1 -run TestUpdateBrings $(test_flags)
+	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/testing/suite run starter ./cmd/lockstep -count=1 -run TestUpdateBrings $(test_flags)
 
 full-race:
 	$(MAKE) race-all TESTFLAGS=-count=1
@@ -196,4 +196,4 @@ verify: verify-sums verify-generated ## what a reviewer would ask first, the qui
 	.ci/compat
 
 timed-verify: ## verify, with a report like that of a suite
-	@go run ./internal/suite time verify $(MAKE) verify
+	@go run ./internal/testing/suite time verify $(MAKE) verify

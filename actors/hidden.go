@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 )
 
 // Shape describes the JSON of a Go type, for tools that show documents to operators or make forms for them. The zero Shape is that of a

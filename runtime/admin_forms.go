@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/formreport"
+	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 )
 
 // The model has two programs, which repeat the same job. They have a calendar in common, and the inputs of one only lack a field of the other's. It

@@ -12,7 +12,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/spantest"
+	"github.com/lockstep-go/lockstep/internal/testing/spantest"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 

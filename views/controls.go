@@ -6,7 +6,7 @@ import (
 	"html"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/form/editform"
 )
 
 // readControls adds the controls in the content of a form to shown, with the actions of its buttons and the lists that they change.

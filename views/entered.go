@@ -7,8 +7,8 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 )
 
 // typingAttribute marks a form or a field whose input renders the form again.

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 	"github.com/lockstep-go/lockstep/internal/lookups"
-	"github.com/lockstep-go/lockstep/internal/member"
 )
 
 // withLookups returns the context for the Choices of the field with a name and an initial value.

@@ -17,7 +17,7 @@ import (
 	_ "time/tzdata"
 
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/views"
 )

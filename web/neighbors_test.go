@@ -15,7 +15,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/spantest"
+	"github.com/lockstep-go/lockstep/internal/testing/spantest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 	"github.com/lockstep-go/lockstep/web"

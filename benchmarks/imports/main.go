@@ -13,7 +13,7 @@ import (
 	"syscall"
 
 	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 const databaseName = "lockstep_bench_imports"

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/ownertest"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 

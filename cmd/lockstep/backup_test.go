@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/backuptest"
+	"github.com/lockstep-go/lockstep/internal/testing/backuptest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 

@@ -17,8 +17,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 )
 
 // checkedResources have each type. The tests in _starter/generated use them.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 )
 
 // removeFeature deletes the folder of a feature, and its lines in main.go.

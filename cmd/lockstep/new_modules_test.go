@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 )
 
 // The driver's documentation asks for exactly the version of libc that it requires. Any module of the starter can raise that version.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 )
 
 // rolesOfClients lets an auditor read all clients, and a technician change those whose name begins with T. A guest has no right.

@@ -2,7 +2,7 @@
 
 package main
 
-import "github.com/lockstep-go/lockstep/internal/manualtest"
+import "github.com/lockstep-go/lockstep/internal/testing/manualtest"
 
 // furtherRoles gives the generatedApplication an auditor, who only reads, and a technician, who sees the tickets that are assigned to them.
 // Neither may read clients or deals. No resource gives a guest a right.

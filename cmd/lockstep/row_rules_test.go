@@ -5,7 +5,7 @@ package main
 import (
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 )
 
 // These pages have an application of their own, because the generatedApplication has other orders, photos and technicians.

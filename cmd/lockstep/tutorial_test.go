@@ -21,7 +21,7 @@ import (
 	"golang.org/x/mod/zip"
 	_ "modernc.org/sqlite"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )

@@ -19,9 +19,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
-	"github.com/lockstep-go/lockstep/internal/manualtest"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 )
 
 const (

@@ -2,7 +2,7 @@
 
 package main
 
-import "github.com/lockstep-go/lockstep/internal/manualtest"
+import "github.com/lockstep-go/lockstep/internal/testing/manualtest"
 
 // userField adds a field to User, and uses it in OwnerOf. The field has the user's id, so that the generated tests still find their rows.
 // Only a user named deputy has that of ada.

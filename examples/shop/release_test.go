@@ -9,8 +9,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/processtest"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 // releasedShop is the shop of an earlier release in a separate process.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 var closedFields = typeSearch{matches: hasField(member.IsClosed)}

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // entryReader is a type that decodes itself, and has other rules for what a visitor enters than for its stored JSON.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/form/editform"
 )
 
 // ticker is stored as any text. An entry must not be "old", and gets capitals and its language.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 var fileFields = typeSearch{matches: member.IsFile}

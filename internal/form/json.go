@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // Limits of the search for the wrong fields of a document. A document that exceeds one is refused with the problems found so far.

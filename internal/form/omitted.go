@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"reflect"
 
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 var (

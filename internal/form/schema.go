@@ -7,7 +7,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 const maxDepth = member.MaxDepth

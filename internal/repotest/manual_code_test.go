@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 )
 
 // programMark is the comment of a page whose files and diffs make a program. "How is the manual tested?" in CONTRIBUTING.md explains it.

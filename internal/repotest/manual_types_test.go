@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 )
 
 // checkTypes returns the errors that the compiler would find in the packages below a folder. It compiles only their imports, because each

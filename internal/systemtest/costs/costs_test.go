@@ -18,7 +18,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 )
 
 const (

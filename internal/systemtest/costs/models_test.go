@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 var leafTypes = []string{"string", "int", "float64", "bool", "time.Time", "*int", "[]string", "[]int", "map[string]string", "actors.File"}

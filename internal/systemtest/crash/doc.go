@@ -7,7 +7,7 @@
 //	make crash CRASH_ON=postgres CRASH=3h        # a night on one
 //	LOCKSTEP_TEST_SEED=7 make crash              # repeat the round with seed 7
 //
-// Each round has a fresh database and a seed, which is printed. The first comes from internal/seedtest, and the others count up.
+// Each round has a fresh database and a seed, which is printed. The first comes from internal/testing/seedtest, and the others count up.
 // The seed determines what happens to which process and when, but not how the work of the processes interleaves. With -artifacts
 // the database and the histories are kept.
 //

@@ -17,8 +17,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/processtest"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 // deskProcess is the address of a process of testdata/repeats.

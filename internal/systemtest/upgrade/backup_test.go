@@ -3,7 +3,7 @@ package upgrade
 import (
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/backuptest"
+	"github.com/lockstep-go/lockstep/internal/testing/backuptest"
 )
 
 func TestU8_CommandsOfTheGuideRollAnUpgradeBack(t *testing.T) {

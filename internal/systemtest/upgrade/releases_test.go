@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 // release is a commit whose databases must open.

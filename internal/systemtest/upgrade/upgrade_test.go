@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 

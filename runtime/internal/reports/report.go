@@ -19,7 +19,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/formreport"
+	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
 )

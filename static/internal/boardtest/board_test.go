@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/processtest"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
 	"github.com/lockstep-go/lockstep/static/internal/webkittest"

@@ -19,7 +19,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"

@@ -13,7 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/merge"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/ownertest"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 // These tests compile nothing. Those of cmd/lockstep run the generated code.

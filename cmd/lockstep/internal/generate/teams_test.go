@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
-	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 const firstOfATeam = "--team customers name:string"

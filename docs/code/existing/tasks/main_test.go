@@ -10,7 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/lockstep-go/lockstep/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )

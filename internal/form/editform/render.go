@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // Content is what a template has rendered in a form, with the values of the template and not the entries of a request.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 )
 
 // The user cannot switch on a box, a radio button, an option or a button that is disabled. A slice keeps the elements that they cannot switch off.

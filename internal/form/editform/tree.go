@@ -10,9 +10,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // group has the controls or the values of a record or a row, by the name of their field.

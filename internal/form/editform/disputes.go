@@ -8,8 +8,8 @@ import (
 	"unicode"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // Field is a part of a record or of a row that changes as a whole. The fields of a nested struct are separate, and a slice is one field.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 

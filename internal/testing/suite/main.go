@@ -1,7 +1,7 @@
 // Suite runs a part of the repository's tests, and reports where its time went. The Makefile and .ci/run call it in the main folder:
 //
-//	go run ./internal/suite run NAME [PACKAGES] [FLAGS]    the tests of a suite, or of those packages in it, with flags of "go test"
-//	go run ./internal/suite time NAME COMMAND [ARGUMENTS]  any command, with the same report
+//	go run ./internal/testing/suite run NAME [PACKAGES] [FLAGS]    the tests of a suite, or of those packages in it, with flags of "go test"
+//	go run ./internal/testing/suite time NAME COMMAND [ARGUMENTS]  any command, with the same report
 //
 // Each package belongs to one suite, which runs all its tests and fails if one of them lacks a server or a browser. The suite "test" needs
 // only Go. It also runs some packages of other suites, and hides the database servers and browsers from them. suites.go has the lists.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 )
 
 // A list whose rows show fixed ids is merged by row and by cell. Its token says two things about each cell: what the form sends if the user

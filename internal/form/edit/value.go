@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"reflect"
 
-	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // An edit has zero values where a form has shown or sent nothing. Some types cannot read the JSON of their zero value, such as an

@@ -15,8 +15,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 )
 
 // Names of the hidden fields and radio buttons of an edit form. A field's name follows those that end with a colon.

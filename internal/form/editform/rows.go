@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/form/edit"
 )
 
 // compareList returns the change of a list of rows, or nil. It makes the fields of added rows zero that a visitor cannot set.

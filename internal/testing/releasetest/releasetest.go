@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 )
 
 // The commits of the releases 0.1 to 0.6.
