@@ -26,6 +26,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/servertest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -33,7 +34,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"

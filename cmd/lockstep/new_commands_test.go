@@ -27,7 +27,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 

@@ -10,7 +10,7 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/internal/testing/processtest"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 

@@ -15,11 +15,11 @@ import (
 	"github.com/jackc/pgx/v5"
 	_ "github.com/jackc/pgx/v5/stdlib"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // database is a kind of database that the tests run on.

@@ -12,7 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	_ "github.com/jackc/pgx/v5/stdlib"
 
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 )
 
 // fleets are the combinations of database, bus and faults that the tests cover.

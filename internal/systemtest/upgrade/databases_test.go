@@ -17,7 +17,7 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 )
 
 // database is that of one test.

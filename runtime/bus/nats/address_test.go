@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
+	"github.com/lockstep-go/lockstep/internal/testing/bustest"
 	"github.com/lockstep-go/lockstep/runtime/bus/nats"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/runtime/benchtest"
+	"github.com/lockstep-go/lockstep/internal/testing/benchtest"
 )
 
 // bareLoop does only the statements of a warm call, on tables like the store's: those of all steps in one transaction.

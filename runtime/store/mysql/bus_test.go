@@ -14,9 +14,9 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/testing/bustest"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/bus"
-	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
 	"github.com/lockstep-go/lockstep/runtime/bus/nats"
 	"github.com/lockstep-go/lockstep/runtime/bus/redis"
 	"github.com/lockstep-go/lockstep/runtime/store"

@@ -9,9 +9,9 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // countingConn counts round trips: writes that are followed by a read.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
 )
 
 // After EXPLAIN, a warning contains the query with its tables as `database`.`table`. Unlike performance_schema, that is available on both

@@ -8,9 +8,9 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 func FuzzDocuments(f *testing.F) {

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/testing/bustest"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // hostile returns session settings that differ from the store's as much as possible. They include innodb_snapshot_isolation if the

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // D30: the suite passes on an application's pool at the server's default isolation level, with innodb_snapshot_isolation if the

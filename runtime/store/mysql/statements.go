@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lockstep-go/lockstep/runtime/store/sqlfile"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/sqlfile"
 )
 
 //go:embed sql/*.sql

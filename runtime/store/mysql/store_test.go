@@ -13,10 +13,10 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // server is the test server, with two databases for this run that differ in their default character set.

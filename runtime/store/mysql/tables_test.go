@@ -12,9 +12,9 @@ import (
 	driver "github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 var orders, byCustomer = storetest.Orders, storetest.OrdersByCustomer

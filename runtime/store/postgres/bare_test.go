@@ -6,7 +6,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/lockstep-go/lockstep/runtime/benchtest"
+	"github.com/lockstep-go/lockstep/internal/testing/benchtest"
 )
 
 const (

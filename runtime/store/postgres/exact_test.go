@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 var exactOrders = store.Table{Name: "orders", Key: "customer", Exact: true}

@@ -8,9 +8,9 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 func FuzzDocuments(f *testing.F) { storetest.FuzzDocuments(f, openNew(f, asyncCommit)) }

@@ -12,9 +12,9 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // modes are pgx's execution modes beside the default, cache_statement, which TestStore runs.

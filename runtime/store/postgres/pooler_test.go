@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/testing/bustest"
 	"github.com/lockstep-go/lockstep/internal/testing/servertest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/bus"
-	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // pooled returns the DSN of a PgBouncer in front of the tests' database.

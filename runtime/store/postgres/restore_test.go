@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/storecheck"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // keyCheck matches what the trigger functions of 0.5 lack.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // newRole creates a role that may only use the store's schema.

@@ -15,8 +15,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/testing/bustest"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgtype"
 
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 )
 
 // WithSQL calls f with a *sql.Tx that runs its statements in tx, and returns the error of f. It lets the function of an [Action] use

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/lockstep-go/lockstep/runtime/store/sqlfile"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/sqlfile"
 )
 
 //go:embed sql/*.sql

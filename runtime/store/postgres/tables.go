@@ -13,9 +13,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
 )
 
 var (

@@ -16,8 +16,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
 )
 
 var (

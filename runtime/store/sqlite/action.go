@@ -10,9 +10,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
 )
 
 var (

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 )
 
 // What each store operation costs, with one item and with 200. There are no round trips: a statement is a call.

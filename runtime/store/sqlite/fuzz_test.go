@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 func fuzzed(f *testing.F) store.Store {

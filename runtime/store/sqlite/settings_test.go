@@ -17,9 +17,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 const shopTables = `

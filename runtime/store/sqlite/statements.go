@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/runtime/store/sqlfile"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/sqlfile"
 )
 
 //go:embed sql/*.sql

@@ -7,10 +7,10 @@ import (
 
 	_ "modernc.org/sqlite"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 // file is a store on a file, which opens again like another process.

@@ -9,9 +9,9 @@ import (
 	"testing/synctest"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
 func withTables(t testing.TB, path string) storetest.Application {

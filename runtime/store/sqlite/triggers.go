@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
 )
 
 // Triggers returns the DDL of all triggers that the tables need.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
-	"github.com/lockstep-go/lockstep/runtime/store/lend"
-	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 )
 
 func TestTriggersOfATableWithSeveralUniqueIndexesScanNothing(t *testing.T) {

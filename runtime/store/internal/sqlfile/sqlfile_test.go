@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/lockstep-go/lockstep/runtime/store/sqlfile"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/sqlfile"
 )
 
 func load(text string, p sqlfile.Placeholders) map[string]string {
