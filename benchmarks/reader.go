@@ -16,7 +16,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // reader is an open page that applies every frame and counts its bytes. The crowd of the other measures only counts frames.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // access asks the application what a viewer may see.

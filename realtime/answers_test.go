@@ -13,8 +13,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // TestR09_R14_EveryScopeIsAnsweredOnce sends random subscribes, with good and bad tokens, while rights are withdrawn, actors are

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // testApp is a runtime and a renderer in memory. Commits increase revisions, store broadcast rows and notify the hub, as the real runtime

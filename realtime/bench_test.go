@@ -16,8 +16,8 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // listeners opens n subscribed sockets on loopback and calls got for each update. kib is the memory of one socket, both ends together.

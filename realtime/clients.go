@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // clients are the connected pages of a hub.

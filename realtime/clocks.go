@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/alarms"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // clocks are the times at which something happens to a page. They share one alarm, because there can be many pages.

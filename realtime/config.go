@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/origin"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/origin"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Source is the runtime as the hub uses it. *runtime.Runtime implements it.

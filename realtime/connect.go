@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/mistake"
+	"github.com/lockstep-go/lockstep/internal/origin"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
-	"github.com/lockstep-go/lockstep/realtime/origin"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 type mountKey struct{}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // During a rolling deploy, a new page that has reached a process of another build reconnects within retryWithin ms, until it is as old as

@@ -6,8 +6,8 @@ import (
 	"mime"
 	"net/http"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Renderer turns targets into HTML for pushes.

@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // holding keeps the status until it is flushed, and assumes that what it wraps has all methods. So does the ResponseWriter of Gin.

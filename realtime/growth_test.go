@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 var tChat = wire.Target{Component: "chat"}

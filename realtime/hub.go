@@ -10,13 +10,13 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/internal/mistake"
+	"github.com/lockstep-go/lockstep/internal/origin"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 	"github.com/lockstep-go/lockstep/realtime/internal/workers"
-	"github.com/lockstep-go/lockstep/realtime/origin"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // callTimeout limits a call of application code or of the database. Code that ignores its context is not limited.

@@ -18,8 +18,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // connectIdle starts another process that opens n subscribed sockets and is then idle, so that this process has only the server's side.

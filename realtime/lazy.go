@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // The scope of a lazy Object may be slow, so nothing else on its page waits for it. It is read and rendered without the page's turn, a poll

@@ -26,8 +26,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/delta"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 var testKey = []byte("0123456789abcdef0123456789abcdef")

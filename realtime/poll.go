@@ -15,10 +15,10 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Limits of a poll.

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Presence records who is at which place. A place is an address that pages subscribe to. The hub calls the methods concurrently.

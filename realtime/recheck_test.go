@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // followedUsers is a Source that reports changes of users at once, which is up to 100 ms sooner than the runtime does.

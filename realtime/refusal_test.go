@@ -11,8 +11,8 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Each kind of bad token is refused with its own reason, without a read of the database, and the other scopes of the page work.

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // renderPlaces renders and sends the places that topics left to this page.

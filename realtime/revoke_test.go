@@ -15,8 +15,8 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // A revocation of another process closes the viewer's connections here: at once if the other process sent a hint, and within two seconds

@@ -11,8 +11,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // TestC3_RandomSchedules checks that every page equals a fresh GET after any order of commits, lost, late, repeated and wrong

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Limits for one connection. A client that sends more is not one of ours.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // A client sends "sync" after a submit was accepted. The hub answers "synced" when it has sent the page everything that was committed

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // issueTime returns the wire.RenderRequest.Issued of the page's own components. While it stays the same, so do the tokens of unchanged

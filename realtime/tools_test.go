@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // seed repeats one round of a random test.

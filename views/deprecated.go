@@ -1,6 +1,6 @@
 package views
 
-import "github.com/lockstep-go/lockstep/realtime/wire"
+import "github.com/lockstep-go/lockstep/internal/wire"
 
 // PageTooLarge is the error of a page that shows more than the limits allow.
 //

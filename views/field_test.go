@@ -13,7 +13,7 @@ import (
 	templruntime "github.com/a-h/templ/runtime"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 )

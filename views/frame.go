@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form/editform"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // maxDepth limits how deep components can be nested, so that a component which contains itself is an error.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // itemKeys identifies the items of Rows from one request to the next. A key is a hash of some parts of an item, or of all. The hash is

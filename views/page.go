@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/form/editform"
 	"github.com/lockstep-go/lockstep/internal/rule"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // Reader reads actors for pages. An actors.Client of package runtime implements it.

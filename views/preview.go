@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // Previewed is a component that Preview has rendered.

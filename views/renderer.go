@@ -11,7 +11,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // Renderer renders single targets for pushes. It implements wire.Renderer and is safe for concurrent use.

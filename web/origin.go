@@ -7,7 +7,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"github.com/lockstep-go/lockstep/realtime/origin"
+	"github.com/lockstep-go/lockstep/internal/origin"
 )
 
 // CheckOrigin applies the check of an Action to the POST of another handler. If the request does not come from a page of this

@@ -5,7 +5,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/realtime/origin"
+	"github.com/lockstep-go/lockstep/internal/origin"
 )
 
 func TestR38_FormsOfOtherWebsitesAreRefused(t *testing.T) {

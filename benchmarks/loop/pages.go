@@ -20,7 +20,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // audience is all open pages. The first ones belong to the users.

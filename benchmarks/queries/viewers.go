@@ -15,7 +15,7 @@ import (
 	"github.com/coder/websocket"
 	"github.com/jackc/pgx/v5"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // follower is the client of a design. It calls receive with the first HTML of a filter and with each update, until ctx ends.

@@ -15,7 +15,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // viewer is an open page of a chat. It only notes its frames while the answers are written, so that decoding delays nothing.

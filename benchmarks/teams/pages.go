@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // loaders is the number of pages that open at once.

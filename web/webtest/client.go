@@ -13,7 +13,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // client does what lockstep.js does in an open page: it subscribes the scopes, and applies what comes. The page's lock guards what no

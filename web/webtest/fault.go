@@ -3,7 +3,7 @@ package webtest
 import (
 	"slices"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // frame is a frame on its way to a page.

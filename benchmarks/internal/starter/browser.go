@@ -17,7 +17,7 @@ import (
 	"github.com/coder/websocket"
 	"github.com/coder/websocket/wsjson"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 var scopeAttributes = regexp.MustCompile(`data-ls-scope="([^"]+)"(?:[^>]* data-ls-version="([^"]*)")?[^>]*`)

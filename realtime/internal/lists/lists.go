@@ -4,7 +4,7 @@ package lists
 import (
 	"crypto/sha256"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // Version describes the content of one rendering of a list, without its HTML. All pages that received the same rendering share one.

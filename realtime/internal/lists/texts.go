@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // Limits of Texts.

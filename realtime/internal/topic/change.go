@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // delivery is a frame that brings HTML to a page, and what the page shows afterwards.

@@ -3,8 +3,8 @@ package topic
 import (
 	"sync"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // encoding is what is made of an HTML in order to send it. Pages share it.

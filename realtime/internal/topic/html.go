@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // HTML is what a target shows in one view. Pages share it, and the frames that are made of it.

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // permitted is the only check of rights. It returns h if the recorded answers of the Query policy allow it, and otherwise the target

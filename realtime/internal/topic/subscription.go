@@ -3,8 +3,8 @@ package topic
 import (
 	"slices"
 
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Subscription is one page that follows an actor. All scopes of the page that show the actor share it. It has the two records from

@@ -6,8 +6,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/alarms"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // Topic follows one actor for all pages that show it.

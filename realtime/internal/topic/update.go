@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // update is one run that brings all pages to the newest snapshot.

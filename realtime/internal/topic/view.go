@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
-	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // View is a committed snapshot, with the HTML that was rendered from it for several viewers.

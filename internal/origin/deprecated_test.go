@@ -3,7 +3,7 @@ package origin_test
 import (
 	"testing"
 
-	"github.com/lockstep-go/lockstep/realtime/origin"
+	"github.com/lockstep-go/lockstep/internal/origin"
 )
 
 func TestOfComparesWithTheHostHeader(t *testing.T) {

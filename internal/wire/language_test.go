@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 func TestS27_TokenKeepsLanguageFingerprintAndMustExistApart(t *testing.T) {

@@ -3,7 +3,7 @@ package wire_test
 import (
 	"testing"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 func TestWholeListHasItsItemsAndItsVersion(t *testing.T) {

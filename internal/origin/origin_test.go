@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/realtime/origin"
+	"github.com/lockstep-go/lockstep/internal/origin"
 )
 
 func TestParseAcceptsUsualSpellings(t *testing.T) {

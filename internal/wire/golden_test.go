@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 // The client's tests read the frames in testdata/frames too, so what one side writes is what the other side reads.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/realtime/wire"
+	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
 var key1, key2 = []byte(strings.Repeat("1", 32)), []byte(strings.Repeat("2", 32))
