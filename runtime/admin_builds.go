@@ -9,8 +9,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // suspectBuild returns the first process of the build that may have caused failures which began between two times. That build started before the

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/migrating"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/storecheck"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Verdict is a check's result.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // namedFailures is how many names the check "failing" lists.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // JobScheduleType is the type of the runtime's own actors whose reminders are the schedules of jobs. Their ids are the names of the jobs.

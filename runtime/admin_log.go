@@ -3,7 +3,7 @@ package runtime
 import (
 	"context"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // LogStatus describes the write-ahead log of SQLite. If the log keeps growing, a read transaction has stayed open. That read is in

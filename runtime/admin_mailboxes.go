@@ -11,8 +11,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // ActorFilter selects actors by what they do.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // probeType is the actor type of Doctor's round trip. No application can define it, because of the colon.

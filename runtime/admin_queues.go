@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // MaxQueueStop is the longest time for which a queue can be stopped at once.

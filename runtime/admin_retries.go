@@ -11,10 +11,10 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/retries"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // BulkRetryType is the type of the runtime's own actor that retries many dead letters. Applications cannot call it.

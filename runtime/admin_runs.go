@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // BlockedRuns is the RunSelection.Status that selects the unfinished runs with Run.Blocked. No run has it as its Status.

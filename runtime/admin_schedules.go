@@ -9,9 +9,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/schedules"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // JobSchedule is a stored schedule of a job. It may be that of another build or program.

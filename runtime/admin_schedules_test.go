@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 func onlyJob(t *testing.T, rt *runtime.Runtime) runtime.Job {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 const (

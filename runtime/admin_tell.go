@@ -6,7 +6,7 @@ import (
 	"reflect"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Tell stores a message for an actor, which it creates if it is missing, and returns the message's id. After Policy.Administer, it asks

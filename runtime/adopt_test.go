@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/bus"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/bus"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // dyingStore is the store of a process that dies right after a commit. The process never gets the answer and does nothing more.

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // repeat is a schedule of the job "report": a cron expression, and an input as JSON.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/journal"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // MaxJournalRevisions is the largest Journal.Revisions.

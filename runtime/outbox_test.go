@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // A reminder has a name and may have a key (G25): scheduling it again replaces it, cancelling wins, and each fires when due.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // This file has what a hub of live pages needs of a runtime: see realtime.Source. None of it asks a policy, because the hub does.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // fetches is one build's definition of the type importer, whose effects fetch pages of customers.

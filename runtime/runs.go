@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // justStarted is for how long after the start of a run a call for its result waits without reading it first.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/servertest"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // A test of this package runs the same code on each database, in the subtests /sqlite, /postgres and /mysql.

@@ -4,7 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/internal/bus"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/backoff"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
@@ -18,7 +19,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/retries"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/turns"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // wire makes the parts of the engine, each from those before it.

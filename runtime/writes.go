@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/writeclient"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // This file has what web.Write needs of a runtime.

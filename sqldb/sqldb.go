@@ -15,7 +15,7 @@ import (
 	"errors"
 
 	"github.com/lockstep-go/lockstep/internal/pgaddress"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )

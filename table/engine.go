@@ -13,8 +13,8 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
 	"github.com/lockstep-go/lockstep/table/internal/purge"

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/texts"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Error explains why a request failed. Functions of the application can return one, usually made with Fail, to choose the

@@ -97,7 +97,7 @@ func TestTimeIsTheOccurrenceOrThatOfTheJobsID(t *testing.T) {
 func TestDriversHaveTheSameTypePrefix(t *testing.T) {
 	const want = "target_type NOT LIKE '" + jobactor.TypePrefix + "%'"
 	for _, driver := range []string{"sqlite", "postgres", "mysql"} {
-		file := filepath.Join("../../runtime/store", driver, "sql/destroy.sql")
+		file := filepath.Join("../../internal/store", driver, "sql/destroy.sql")
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 	"unicode"
 
 	"github.com/lockstep-go/lockstep/internal/address"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // InMemory is the path of a database in memory.

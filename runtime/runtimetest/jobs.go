@@ -11,9 +11,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // StagedJobs is Staged for a job. A job is staged if it is among the types of the runtime, and Config.Jobs has no executor for it:

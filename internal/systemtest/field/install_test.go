@@ -17,8 +17,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // roleVar, if set, makes the test binary another process: "role database address".

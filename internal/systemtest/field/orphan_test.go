@@ -9,7 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // D33: after an actor with every kind of row is destroyed and its history is swept, no table has a row of it. The store deletes

@@ -14,8 +14,8 @@ import (
 	modernc "modernc.org/sqlite"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // slowClaims are the statements that keep a transaction open for 20 ms after it has claimed an effect, by database.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/testing/bustest"
-	"github.com/lockstep-go/lockstep/runtime/bus"
 )
 
 // lossyBus drops hints, or delivers them late, twice and in another order.

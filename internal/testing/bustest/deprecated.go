@@ -1,6 +1,6 @@
 package bustest
 
-import "github.com/lockstep-go/lockstep/runtime/bus"
+import "github.com/lockstep-go/lockstep/internal/bus"
 
 // Ear records the hints that it receives.
 //

@@ -19,7 +19,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 )
 
-// The commits of the releases 0.1 to 0.6.
+// The commits of the releases 0.1 to 0.7.
 const (
 	Release01 = "4177aaa"
 	Release02 = "88dba65"
@@ -27,6 +27,7 @@ const (
 	Release04 = "f563696e"
 	Release05 = "5137ff98"
 	Release06 = "602913c1"
+	Release07 = "d7421393"
 )
 
 // Sample returns the last of these releases, or all of them if LOCKSTEP_TEST_FULL is 1. It is for tests that take long with each.

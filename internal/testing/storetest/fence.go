@@ -3,7 +3,7 @@ package storetest
 import (
 	"time"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var fenceTests = []test{

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var jobStates = []store.JobState{store.JobLater, store.JobWaiting, store.JobRunning, store.JobRetrying, store.JobGivenUp}

@@ -1,6 +1,6 @@
 package storetest
 
-import "github.com/lockstep-go/lockstep/runtime/store"
+import "github.com/lockstep-go/lockstep/internal/store"
 
 // fingerprintOf returns the fingerprint that FindKey finds, or "unused".
 func (w *world) fingerprintOf(actor, idempotencyKey string) string {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // addLetter makes a dead letter with an error of this kind, and lets a minute pass.

@@ -24,8 +24,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Again opens a store's database a second time, as another process would, and closes the new store when the test ends. Stores

@@ -3,7 +3,7 @@ package storetest
 import (
 	"slices"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var swapTests = []tableTest{

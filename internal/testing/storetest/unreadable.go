@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // UnreadableRow checks that a damaged broadcast delays no other one (R31). The store delivers it without names and values, so hubs render the

@@ -16,7 +16,7 @@ import (
 // packagesOfTheRepository changes to the main folder, and returns its packages with tests.
 func packagesOfTheRepository(t *testing.T) []pkg {
 	t.Helper()
-	t.Chdir("../..")
+	t.Chdir("../../..")
 	all, err := listPackages()
 	must(t, err)
 	return all
@@ -78,7 +78,7 @@ func isIgnoredByGo(folder string) bool {
 }
 
 func TestShopHasTheJourneyOfMakeTest(t *testing.T) {
-	files, err := filepath.Glob(filepath.Join("../..", shop, "*_test.go"))
+	files, err := filepath.Glob(filepath.Join("../../..", shop, "*_test.go"))
 	must(t, err)
 	if !slices.ContainsFunc(files, func(file string) bool { return strings.Contains(read(t, file), "\nfunc "+shopJourney+"(") }) {
 		t.Errorf("%s has no test %s, so make test would run none of its tests", shop, shopJourney)
@@ -90,14 +90,14 @@ func TestMakefileHasEachSuite(t *testing.T) {
 	for _, s := range others {
 		names = append(names, s.name)
 	}
-	if line := "\nSUITES = " + strings.Join(names, " ") + "\n"; !strings.Contains(read(t, "../../Makefile"), line) {
+	if line := "\nSUITES = " + strings.Join(names, " ") + "\n"; !strings.Contains(read(t, "../../../Makefile"), line) {
 		t.Errorf("the Makefile lacks this line, so CI would not run each suite:%s", line)
 	}
 }
 
 func TestMakePassesPatternsAsTheyWereTyped(t *testing.T) {
 	for _, flags := range []string{`-run ^(A|B)$ -v`, `-run "^(A|B)$" -v`, `-run '^(A|B)$' -v`} {
-		cmd := exec.CommandContext(t.Context(), "make", "-C", "../..", "--dry-run", "test", "TESTFLAGS="+flags)
+		cmd := exec.CommandContext(t.Context(), "make", "-C", "../../..", "--dry-run", "test", "TESTFLAGS="+flags)
 		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), ` '-run' '^(A|B)$' '-v'`) {
 			t.Errorf("with %s, make ends with %v, and would run:\n%s", flags, err, out)
 		}

@@ -15,7 +15,7 @@ import (
 
 	natsgo "github.com/nats-io/nats.go"
 
-	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/internal/bus"
 )
 
 // Config configures a bus. Zero fields are the documented defaults.

@@ -14,7 +14,7 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
-	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/internal/bus"
 )
 
 // Config configures a bus. Zero fields are the documented defaults.

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Actions are the commit actions of one turn. They run inside the transaction that commits it.

@@ -6,9 +6,9 @@ import (
 	"errors"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // RunError is the failure of a turn in the code of a run that the turn has continued. The handler of its message has succeeded.

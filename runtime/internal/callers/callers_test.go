@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 func TestResultReachesEveryCallerOfTheMessage(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // mailboxes stores messages in parallel flushes, which take 10 µs for each message. A message's Priority is its number.

@@ -2,7 +2,7 @@ package groupcommit
 
 import (
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Item is one thing to write. Exactly one of its pointers is set.

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 

@@ -16,12 +16,12 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/internal/bus"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Notifier notifies this process and others. All exported fields but Bus must be set before it is used. It is safe for concurrent use.

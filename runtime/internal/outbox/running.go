@@ -4,7 +4,7 @@ import (
 	"maps"
 	"sync"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // running are the effects that this process has claimed, and those that a commit is about to claim for it.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // The runs that one run has called are its children. If a thousand children end together, they would fill the flushes for which all other

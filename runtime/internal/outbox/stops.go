@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // An operator can stop any queue (O17). The commit of a turn claims effects without looking at their queue, so each process decides just

@@ -3,7 +3,7 @@ package queries
 import (
 	"slices"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // counter is a counter that results watch. Engine.mu guards it.

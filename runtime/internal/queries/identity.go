@@ -3,7 +3,7 @@ package queries
 import (
 	"sync"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // identityTables are the tables of principals and of sessions. The name of one that is not followed is "".

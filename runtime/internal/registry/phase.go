@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Phase reports whether a process is in Runtime.Run. The store marks a process as stopped however it has ended. Its last phase distinguishes a

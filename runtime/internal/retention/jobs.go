@@ -10,8 +10,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // The process that finishes a job deletes its actor soon afterwards. A pass of retention deletes the others: those that keep an idempotency key, those

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // process is a row of the registry. The process may have stopped.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // maxJobs limits the jobs whose schedules are read together.

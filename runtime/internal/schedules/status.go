@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // This file describes schedules to operators. It only reads, so it works in any program, and while no process runs.

@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Reader reads snapshots. Its zero value is ready, and it is safe for concurrent use.

@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // slowStore answers a read with the revision that was committed when the read began, as soon as the test sends its error.

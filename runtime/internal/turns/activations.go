@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/inflight"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // activation is an actor in memory. While a turn runs it has a lease. An idle one has none, and any process may run the actor: its

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // KeepLeases renews the leases of running turns, ends turns whose lease has expired, and drops actors that were idle for long, until ctx

@@ -9,7 +9,7 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-go/lockstep/internal/address"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 const notADSN = `it must be like "user:password@tcp(host:3306)/database?parameter=value" or "mysql://user:password@host:3306/database"; ` +

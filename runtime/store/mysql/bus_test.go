@@ -14,12 +14,12 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/bus"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/bustest"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/bus/nats"
 	"github.com/lockstep-go/lockstep/runtime/bus/redis"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // broker is a server that carries a bus.

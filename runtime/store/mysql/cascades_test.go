@@ -3,8 +3,8 @@ package mysql_test
 import (
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/storetest"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // MariaDB shows the rules of foreign keys in information_schema only to accounts with rights on the whole database.

@@ -2,7 +2,7 @@ package mysql
 
 import (
 	"github.com/lockstep-go/lockstep/internal/standby"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var _ store.Store = (*Store)(nil)

@@ -1,11 +1,11 @@
 package postgres
 
 import (
+	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/migrating"
 	"github.com/lockstep-go/lockstep/internal/standby"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/storecheck"
-	"github.com/lockstep-go/lockstep/runtime/bus"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 var _ store.Store = (*Store)(nil)

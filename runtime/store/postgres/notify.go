@@ -11,7 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/lockstep-go/lockstep/runtime/bus"
+	"github.com/lockstep-go/lockstep/internal/bus"
 )
 
 var notifySend = declare("Notify")

@@ -12,7 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var (

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 func TestG7_FlushSeesWhatOthersWroteSinceTheLastOne(t *testing.T) {

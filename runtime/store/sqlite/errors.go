@@ -9,7 +9,7 @@ import (
 	driver "modernc.org/sqlite"
 	lib "modernc.org/sqlite/lib"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // NotImmediate reports an application's transaction that cannot write at once, because it did not begin IMMEDIATE (or

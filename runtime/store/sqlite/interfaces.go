@@ -1,8 +1,8 @@
 package sqlite
 
 import (
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/storecheck"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 var _ store.Store = (*Store)(nil)

@@ -19,8 +19,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/sqliteaddress"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/storecheck"
-	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
 )

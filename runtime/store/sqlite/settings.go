@@ -14,7 +14,7 @@ import (
 
 	modernc "modernc.org/sqlite"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // settings are the properties of a connection on which the results of the application's SQL depend. The connections that run commit

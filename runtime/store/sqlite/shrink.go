@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // prepareShrinking makes SQLite record, for a file that is still empty, what Shrink needs. It cannot be turned on later.

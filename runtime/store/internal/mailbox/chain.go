@@ -3,7 +3,7 @@ package mailbox
 import (
 	"slices"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // On SQLite and MySQL, the history of an actor is a chain: each message names the one before it, and the instance names the newest. Reports of

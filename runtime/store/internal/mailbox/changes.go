@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Changes are what a driver writes. Rows of one table are in one order, so that transactions cannot deadlock.

@@ -48,7 +48,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Never is when a paused mailbox is due.

@@ -3,7 +3,7 @@ package records
 import (
 	"context"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var keyFingerprint = declare("KeyFingerprint")

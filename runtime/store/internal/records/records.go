@@ -17,7 +17,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // Store has the methods that all drivers share. A driver's store embeds it by value, under a name that is not exported.

@@ -13,8 +13,8 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/usererror"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Action is application code that runs in a transaction of a driver: a *store.Commit or a *Call.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/testing/bustest"
-	"github.com/lockstep-go/lockstep/runtime/bus"
 )
 
 func TestInProcess(t *testing.T) {
