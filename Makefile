@@ -64,7 +64,7 @@ crash: ## kill and stop worker processes at every point in turn and then for CRA
 
 NEWEST ?= /tmp/lockstep-newest
 newest: ## the tests of the server databases on the newest MySQL and PostgreSQL, which .ci/newest downloads into the folder NEWEST
-	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./sqldb ./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/upgrade
+	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./sqldb ./table ./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/upgrade
 
 LATEST ?= test suites
 latest: ## the targets in LATEST with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions

@@ -12,7 +12,7 @@ require (
 	github.com/coder/websocket v1.8.17
 	github.com/dbos-inc/dbos-transact-golang v1.9.0
 	github.com/go-chi/chi/v5 v5.5.0
-	github.com/jackc/pgx/v5 v5.13.0
+	github.com/jackc/pgx/v5 v5.14.1
 	github.com/lockstep-go/lockstep v0.0.0
 	github.com/riverqueue/river v0.51.2
 	github.com/riverqueue/river/riverdriver/riverpgxv5 v0.51.2

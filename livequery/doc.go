@@ -55,7 +55,7 @@
 // --missing and --unused in either order. On PostgreSQL it keeps a trigger's ENABLE ALWAYS. A running program uses a trigger as soon as it
 // exists. The name of a trigger ends with a hash of its definition: do not rename it.
 //
-// Triggers are tested on PostgreSQL 14, 15 and 18, behind PgBouncer in transaction mode, and on MySQL 9.7, MariaDB 10.11 and SQLite. Other
+// Triggers are tested on PostgreSQL 15 and 18, behind PgBouncer in transaction mode, and on MySQL 9.7, MariaDB 10.11 and SQLite. Other
 // programs that open a SQLite file need SQLite 3.37 or later, because Lockstep's tables are STRICT.
 //
 // # Limits on MySQL and MariaDB

@@ -1,4 +1,4 @@
-// Package postgres keeps a runtime's actors in PostgreSQL 14 or newer, natively on pgx: any number of processes on any
+// Package postgres keeps a runtime's actors in PostgreSQL 15 or newer, natively on pgx: any number of processes on any
 // number of hosts may share a database.
 //
 //	db, err := postgres.Open(ctx, "postgres://shop@db.internal/shop")

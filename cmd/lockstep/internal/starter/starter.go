@@ -40,7 +40,7 @@ var requires = map[string]string{
 	"github.com/bojanz/currency":          "v1.5.1",
 	"github.com/go-chi/chi/v5":            "v5.5.0",
 	"github.com/goodsign/monday":          "v1.0.2",
-	"github.com/jackc/pgx/v5":             "v5.13.0",
+	"github.com/jackc/pgx/v5":             "v5.14.1",
 	"github.com/minio/minio-go/v7":        "v7.4.0",
 	"github.com/pressly/goose/v3":         "v3.29.0",
 	"github.com/prometheus/client_golang": "v1.19.1",
