@@ -2,8 +2,9 @@ package actors
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
+
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // CommitActionType is a write to the application's own tables that actors of state S can stage, with an input of type In. It
@@ -11,11 +12,8 @@ import (
 // together or not at all.
 type CommitActionType[S, In any] struct {
 	typ *Type[S]
-	def *CommitActionDefinition
+	def *untyped.CommitActionDefinition
 }
-
-// CommitActionDefinition is a commit action without its type parameters. It is for the runtime.
-type CommitActionDefinition struct{ Name string }
 
 // Committing is the input of a commit action, with the turn that staged it.
 type Committing[In any] struct {
@@ -32,81 +30,31 @@ type Committing[In any] struct {
 // one. Pass its executor to the runtime when that opens. Create the executor with the Action of the store's package: sqlite.Action,
 // postgres.Action or mysql.Action.
 func CommitAction[In, S any](t *Type[S], name string) *CommitActionType[S, In] {
-	def := &CommitActionDefinition{Name: name}
-	if err := checkName("commit action", name); err != nil {
-		t.def.problem("%w", err)
-	}
-	if t.def.actions[name] != nil {
-		t.def.problem("two commit actions are named %q", name)
-	}
-	t.def.actions[name] = def
-	return &CommitActionType[S, In]{t, def}
+	return &CommitActionType[S, In]{t, t.def.AddCommitAction(name)}
 }
 
 // Stage makes the action run in the turn's commit. Actions run in the order in which they were staged. Arguments that are
 // too large or cannot be encoded fail the turn.
 func (a *CommitActionType[S, In]) Stage(t *Turn[S], in In) {
-	doc, err := EncodeDocument("commit action arguments", in, t.x.payloadLimit())
-	t.x.stage(err, func() { t.x.Actions = append(t.x.Actions, ActionIntent{a.def.Name, doc}) })
+	doc, err := document.Encode("commit action arguments", in, t.x.PayloadLimit())
+	t.x.Stage(err, func() { t.x.Actions = append(t.x.Actions, untyped.ActionIntent{Name: a.def.Name, Arguments: doc}) })
 }
 
-// ActionIntent is a staged commit action. It is for the runtime.
-type ActionIntent struct {
-	Name      string
-	Arguments json.RawMessage
-}
-
-// CommitExecutor performs the commit actions of one name on one kind of database.
-type CommitExecutor struct {
-	Name    string
-	Dialect string // of the store whose transactions it takes
-
-	def *CommitActionDefinition
-	run func(ctx context.Context, tx Tx, a CommitAttempt) error
-}
-
-// CommitAttempt is a Committing with its arguments encoded. It is for the runtime.
-type CommitAttempt struct {
-	MessageID  string
-	Type       string
-	ActorID    string
-	Sequence   int64
-	Attempt    int
-	Generation int64
-	Arguments  json.RawMessage
-}
+// CommitExecutor performs the commit actions of one name on one kind of database. The Action of the store's package makes it, and
+// runtime.Config.Actions takes it.
+type CommitExecutor = untyped.CommitExecutor
 
 // By returns an executor that calls perform with a store's transaction. Applications use the Action of the store's package,
 // which knows the transaction's type.
 func (a *CommitActionType[S, In]) By(dialect string, perform func(ctx context.Context, tx Tx, c Committing[In]) error) CommitExecutor {
-	x := CommitExecutor{Name: a.def.Name, Dialect: dialect, def: a.def}
-	if perform != nil {
-		x.run = func(ctx context.Context, tx Tx, at CommitAttempt) error {
-			var in In
-			if err := DecodeDocument("commit action arguments", at.Arguments, &in); err != nil {
-				return err
-			}
-			return perform(ctx, tx, Committing[In]{in, at.MessageID, at.Type, at.ActorID, at.Sequence, at.Attempt, at.Generation})
+	if perform == nil {
+		return a.def.By(dialect, nil)
+	}
+	return a.def.By(dialect, func(ctx context.Context, tx Tx, at untyped.CommitAttempt) error {
+		var in In
+		if err := document.Decode("commit action arguments", at.Arguments, &in); err != nil {
+			return err
 		}
-	}
-	return x
-}
-
-// Perform runs the action. A panic, and a runtime.Goexit, is returned as *Panicked.
-func (x CommitExecutor) Perform(ctx context.Context, tx Tx, a CommitAttempt) error {
-	_, err := runIsolated(func() (any, error) { return nil, x.run(ctx, tx, a) })
-	return err
-}
-
-// Fits returns an error unless the executor performs def with a store of this dialect.
-func (x CommitExecutor) Fits(def *CommitActionDefinition, dialect string) error {
-	switch {
-	case x.def != def:
-		return fmt.Errorf("commit action %q is performed for another actor type than the one that has it", x.Name)
-	case x.run == nil:
-		return fmt.Errorf("commit action %q is performed by a nil function", x.Name)
-	case x.Dialect != dialect:
-		return fmt.Errorf("commit action %q is performed for a database of kind %q, but the store is one of kind %q", x.Name, x.Dialect, dialect)
-	}
-	return nil
+		return perform(ctx, tx, Committing[In]{in, at.MessageID, at.Type, at.ActorID, at.Sequence, at.Attempt, at.Generation})
+	})
 }

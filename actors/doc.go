@@ -9,8 +9,7 @@
 //   - Work in the background: a [Job], an [Effect] of an actor, or a [Workflow]. [In], [At] and [Cron] say when.
 //   - Rights: [Rules], [AllowIf] and [AsServer].
 //
-// Most other names are the results and options of these, or errors. The rest is exported for the packages that run and show actors. Their
-// comments say "for the runtime", and applications do not need them.
+// The other names are the results and options of these, or errors.
 //
 // # A first actor
 //

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // statement is a part of a random workflow.
@@ -59,12 +61,12 @@ type editedRun struct {
 	def     *Definition
 	build   string
 	state   any
-	run     *ActiveRun
+	run     untyped.ActiveRun
 	answers []answered // in the latest execution of the function
 	calls   []errand   // that it has made
 
 	doc       json.RawMessage
-	history   []HistoryTurn
+	history   []untyped.HistoryTurn
 	pending   []Call   // results and timeouts that the run has not processed
 	performed []errand // by the services
 	cancelled bool
@@ -287,13 +289,13 @@ func (e *editedRun) replay(code script, build string) bool {
 	def := e.define(code)
 	state, err := def.Load(1, e.doc)
 	e.must(err)
-	if e.run, _, err = def.Replay(Execution{Context: e.t.Context(), Build: build}, state, e.history); e.refused(err) {
+	if e.run, _, err = def.Replay(untyped.Execution{Context: e.t.Context(), Build: build}, state, e.history); e.refused(err) {
 		e.counts["refused replays"]++
 		return false
 	}
 	e.script, e.def, e.build, e.state = code, def, build, state
 	e.earlier = append(e.earlier, code)
-	e.counts["moved calls"] += len(e.run.run.moved)
+	e.counts["moved calls"] += len(e.run.(*run).moved)
 	e.checkAnswers(e.run)
 	return true
 }
@@ -308,7 +310,7 @@ func (e *editedRun) turn(c Call) bool {
 	in, err := op.Decode(c.Arguments)
 	e.must(err)
 	n := e.next()
-	x := &Execution{Context: e.t.Context(), Now: time.Unix(int64(n), 0), MessageID: fmt.Sprint("m", n), Sequence: int64(n), Attempt: 1, Build: e.build, Run: e.run}
+	x := &untyped.Execution{Context: e.t.Context(), Now: time.Unix(int64(n), 0), MessageID: fmt.Sprint("m", n), Sequence: int64(n), Attempt: 1, Build: e.build, Run: e.run}
 	_, err = op.Perform(e.state, x, in)
 	if e.run = x.Run; e.refused(err) {
 		e.counts["refused turns"]++
@@ -317,7 +319,7 @@ func (e *editedRun) turn(c Call) bool {
 	e.must(x.Err())
 	e.doc = e.encode(e.state)
 	if x.RunTurn != nil {
-		e.history, e.ended = append(e.history, HistoryTurn{x.MessageID, x.Sequence, c.Operation, c.Arguments, x.RunTurn.Entry}), x.RunTurn.Ended
+		e.history, e.ended = append(e.history, untyped.HistoryTurn{MessageID: x.MessageID, Sequence: x.Sequence, Operation: c.Operation, Arguments: c.Arguments, Entry: x.RunTurn.Entry}), x.RunTurn.Ended
 	}
 	e.serve(x)
 	e.checkAnswers(e.run)
@@ -325,16 +327,17 @@ func (e *editedRun) turn(c Call) bool {
 }
 
 // serve performs the calls that a turn has committed, and sets its timers.
-func (e *editedRun) serve(x *Execution) {
+func (e *editedRun) serve(x *untyped.Execution) {
 	for _, effect := range x.Effects {
 		result := e.perform(effect.Name, effect.Arguments)
-		e.pending = append(e.pending, Call{Operation: effect.Done, Arguments: e.encode(outcome{EffectID: effect.ID, Result: result})})
+		e.pending = append(e.pending, Call{Operation: effect.Done, Arguments: e.encode(untyped.Outcome{EffectID: effect.ID, Result: result})})
 	}
 	for _, send := range x.Sends {
 		if send.Caller != nil {
-			answer, err := Answer(send.Caller, e.perform(send.Operation+" "+send.ID, send.Arguments), nil)
-			e.must(err)
-			e.pending = append(e.pending, answer)
+			var caller untyped.Caller
+			e.must(json.Unmarshal(send.Caller, &caller))
+			result := e.perform(send.Operation+" "+send.ID, send.Arguments)
+			e.pending = append(e.pending, Call{Operation: caller.Done, Arguments: e.encode(untyped.Outcome{EffectID: caller.Step, Result: result})})
 		}
 	}
 	for _, timer := range x.Reminders {
@@ -358,7 +361,7 @@ func (e *editedRun) perform(target string, arguments json.RawMessage) json.RawMe
 
 // isListedOnlyCall reports whether the exception of F10 holds for a target: the services have had one call of it, the function has made one, and
 // the run lists its step.
-func (e *editedRun) isListedOnlyCall(run *ActiveRun, target string) bool {
+func (e *editedRun) isListedOnlyCall(run untyped.ActiveRun, target string) bool {
 	name, _, _ := strings.Cut(target, " ")
 	count := func(list []errand) int {
 		return len(slices.DeleteFunc(slices.Clone(list), func(x errand) bool { return !strings.HasPrefix(x.Target, name) }))
@@ -366,7 +369,7 @@ func (e *editedRun) isListedOnlyCall(run *ActiveRun, target string) bool {
 	return count(e.performed) == 1 && count(e.calls) == 1 && slices.ContainsFunc(run.ChangedSteps(), func(path string) bool { return strings.Contains(path, name) })
 }
 
-func (e *editedRun) checkAnswers(run *ActiveRun) {
+func (e *editedRun) checkAnswers(run untyped.ActiveRun) {
 	for _, a := range e.answers {
 		if a.result == a.call {
 			continue

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 func TestExecutorMustMatchTheEffectTypes(t *testing.T) {
@@ -19,7 +21,7 @@ func TestExecutorMustMatchTheEffectTypes(t *testing.T) {
 	same := actors.Effect[parcel, receipt](other, "ship")
 	wrong := actors.Effect[parcel, string](other, "ship_by_air")
 	perform := ship.By(func(context.Context, actors.EffectCall[parcel]) (receipt, error) { return receipt{}, nil })
-	of := func(typ actors.AnyType, name string) *actors.EffectDefinition {
+	of := func(typ actors.AnyType, name string) *untyped.EffectDefinition {
 		return typ.Definition().Effects()[name]
 	}
 	if err := perform.Fits(of(other, "ship")); err != nil || !of(boxes, "ship").Same(of(other, "ship")) {
@@ -52,7 +54,7 @@ func TestExecutorReceivesDecodedArguments(t *testing.T) {
 
 // Typed handlers can decode the outcomes that an engine encodes without types.
 func TestOutcomesFitTheirMessages(t *testing.T) {
-	doc, err := actors.EffectResult("e", json.RawMessage(`{"to":"Ulm"}`), 2, json.RawMessage(`{"number":9007199254740993}`))
+	doc, err := untyped.EffectResult("e", json.RawMessage(`{"to":"Ulm"}`), 2, json.RawMessage(`{"number":9007199254740993}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +62,7 @@ func TestOutcomesFitTheirMessages(t *testing.T) {
 	if want := (actors.Done[parcel, receipt]{EffectID: "e", Args: parcel{"Ulm"}, Attempts: 2, Result: receipt{9007199254740993}}); err != nil || in != want {
 		t.Errorf("success arrives as %+v, %v; want %+v", in, err, want)
 	}
-	doc, err = actors.EffectFailure("e", json.RawMessage(`{"to":"Ulm"}`), 5, "no_road", "snow <again>")
+	doc, err = untyped.EffectFailure("e", json.RawMessage(`{"to":"Ulm"}`), 5, "no_road", "snow <again>")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,15 +74,15 @@ func TestOutcomesFitTheirMessages(t *testing.T) {
 
 // An outcome can be encoded even if its parts have the maximum depth or contain invalid text.
 func TestOutcomesAreEncodedAtMaximumDepth(t *testing.T) {
-	deepest := json.RawMessage(strings.Repeat("[", actors.MaxDepth) + strings.Repeat("]", actors.MaxDepth))
-	if _, err := actors.EffectResult("e", deepest, 1, deepest); err != nil {
+	deepest := json.RawMessage(strings.Repeat("[", document.MaxDepth) + strings.Repeat("]", document.MaxDepth))
+	if _, err := untyped.EffectResult("e", deepest, 1, deepest); err != nil {
 		t.Errorf("deepest arguments and result: %v", err)
 	}
-	doc, err := actors.EffectFailure("e", deepest, 1, "bad\xff", "NUL\x00 and \xff")
+	doc, err := untyped.EffectFailure("e", deepest, 1, "bad\xff", "NUL\x00 and \xff")
 	if err != nil {
 		t.Fatalf("text that is not UTF-8: %v", err)
 	}
-	if err := actors.CheckDocument("arguments", bytesOf(doc, `"args":`+string(deepest), `"args":0`), 1<<20); err != nil {
+	if err := document.Check("arguments", bytesOf(doc, `"args":`+string(deepest), `"args":0`), 1<<20); err != nil {
 		t.Errorf("the outcome is not a document: %v", err)
 	}
 }

@@ -4,12 +4,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"runtime"
 	"strings"
 	"time"
 
+	actorerrors "github.com/lockstep-go/lockstep/internal/actorerrors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/ellipsis"
-	"github.com/lockstep-go/lockstep/internal/usererror"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var (
@@ -19,7 +20,7 @@ var (
 	// but not permanently: open pages ask again, and requests get status 503.
 	ErrUndecided = errors.New("the policy cannot decide now")
 	// ErrActorDestroyed is returned to callers that wait for a message of an actor that was destroyed.
-	ErrActorDestroyed = errors.New("the actor was destroyed")
+	ErrActorDestroyed = untyped.ErrActorDestroyed
 	// ErrCallCycle is returned by Ask, Tell and Destroy inside a turn: stage a Send instead.
 	ErrCallCycle = errors.New("called from inside a turn: stage a Send instead")
 	// ErrInsideTransaction is returned by a call inside a transaction of the store, because the call would wait for that
@@ -37,11 +38,11 @@ var (
 	// ErrClosed is returned by every call after Close.
 	ErrClosed = errors.New("the runtime is closed")
 	// ErrCancelled ends the waits of a workflow run that was cancelled, and refuses its new steps.
-	ErrCancelled = errors.New("the run was cancelled")
+	ErrCancelled = untyped.ErrCancelled
 	// ErrCompensationFailed is part of the error of a workflow run if a function of OnFailure has failed. The work of the run may not be undone.
 	ErrCompensationFailed = errors.New("a compensation failed")
 	// ErrTerminated is the end of a workflow run that an operator has terminated.
-	ErrTerminated = errors.New("the run was terminated")
+	ErrTerminated = untyped.ErrTerminated
 	// ErrNoRun is returned by a call for the result of a workflow that the actor has not run.
 	ErrNoRun = errors.New("the actor has not run the workflow")
 	// ErrUnknownMessage is returned if the addressed actor has no message with the given reference.
@@ -68,12 +69,12 @@ func Reject(code, message string) error { return RejectWith(code, message, nil) 
 
 // RejectWith is Reject with details, which must encode as JSON.
 func RejectWith(code, message string, details any) error {
-	if err := checkName("rejection code", code); err != nil {
+	if err := untyped.CheckName("rejection code", code); err != nil {
 		return Permanent(err)
 	}
 	r := &Rejected{Code: code, Message: rejectionText(message)}
 	if details != nil {
-		doc, err := EncodeDocument("rejection details", details, 64<<10)
+		doc, err := document.Encode("rejection details", details, 64<<10)
 		if err != nil {
 			return Permanent(err)
 		}
@@ -164,14 +165,7 @@ func (e *SetupFailed) Error() string {
 func (e *SetupFailed) Unwrap() error { return e.Reason }
 
 // StateTooNew reports a stored state whose version is newer than this build's.
-type StateTooNew struct {
-	Type          string
-	Stored, Known int
-}
-
-func (e *StateTooNew) Error() string {
-	return fmt.Sprintf("%s: stored state has version %d, this build knows %d", e.Type, e.Stored, e.Known)
-}
+type StateTooNew = actorerrors.StateTooNew
 
 // AskTimeout is returned if Ask or Wait stops waiting. The message is still processed, and the caller can wait for Message again.
 //
@@ -252,42 +246,24 @@ func (e *QueryChangedState) Error() string {
 	return fmt.Sprintf("%s.%s only reads, but changed state or staged work", e.Type, e.Operation)
 }
 
-// Panicked is a panic in application code, turned into an error.
-type Panicked struct {
-	Value string // what it panicked with, as text without control characters, at most 8 KiB
-	// Stack lists the calls that led to the panic, innermost first, at most 8 KiB: a line for each function, then its
-	// file and line. Unlike debug.Stack it has no arguments, so that it can be logged.
-	Stack string
-}
+// Panicked is a panic in application code, turned into an error. Its field Value is the text of the panic, and Stack lists the calls that led to
+// it, without their arguments.
+type Panicked = actorerrors.Panicked
 
-func (e *Panicked) Error() string { return "panic: " + e.Value }
+// TooLarge reports a value that exceeds a size limit. Its field What names the value, Bytes is its size, and Limit the most that is allowed.
+type TooLarge = actorerrors.TooLarge
 
-// NewPanicked returns the error for a recovered panic. Call it in the deferred function that recovered: the stack is
-// that of the panic. A nil value stands for runtime.Goexit, since a recovered panic(nil) is not nil. It is for the runtime.
-func NewPanicked(value any) *Panicked {
-	text := "runtime.Goexit"
-	if value != nil {
-		text = usererror.PanicText(value)
-	}
-	return &Panicked{Value: CleanText(text, 8<<10), Stack: CleanText(panicStack(), 8<<10)}
-}
+// InvalidDocument reports a value or a text that cannot be stored. A valid document is JSON without NaN, infinities, duplicate keys, U+0000,
+// lone surrogates, invalid UTF-8 or more than 100 levels. Its field What names the value, and Reason says what is wrong. Panic is the
+// *[Panicked] of a MarshalJSON or UnmarshalJSON that has panicked, or nil.
+type InvalidDocument = actorerrors.InvalidDocument
 
-// panicStack formats the stack from the function that panicked, or called runtime.Goexit, outwards.
-func panicStack() string {
-	callers := make([]uintptr, 64)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers)])
-	var stack strings.Builder
-	recovery := true // the first frames are those of the deferred function that recovers
-	for more := true; more; {
-		var frame runtime.Frame
-		frame, more = frames.Next()
-		switch {
-		case recovery:
-			recovery = frame.Function != "runtime.gopanic" && frame.Function != "runtime.Goexit"
-		case strings.HasPrefix(frame.Function, "runtime."): // panicmem, goexit and the like
-		default:
-			fmt.Fprintf(&stack, "%s\n\t%s:%d\n", frame.Function, frame.File, frame.Line)
-		}
-	}
-	return stack.String()
-}
+// InvalidID reports an actor id or a key that is not 1 to [MaxIDBytes] bytes of valid UTF-8 without control characters. The error omits the
+// text, which is untrusted.
+type InvalidID = actorerrors.InvalidID
+
+// InvalidTime reports a time that cannot be stored: one outside the years 0 to 9999.
+type InvalidTime = actorerrors.InvalidTime
+
+// InvalidSchedule reports a [Daily] or [Cron] that cannot be scheduled.
+type InvalidSchedule = actorerrors.InvalidSchedule

@@ -90,7 +90,8 @@ func ExampleCheckID() {
 	// actor id of 6 bytes: must not contain control characters
 }
 
-func ExampleCheckDocument() {
-	fmt.Println(actors.CheckDocument("arguments", []byte(`{"qty":1,"qty":100}`), 1000))
-	// Output: arguments: a key appears twice in one object
+func ExampleDecodeStrict() {
+	var order struct{ Qty int }
+	fmt.Println(actors.DecodeStrict("order", []byte(`{"qty":1,"qty":100}`), &order, 1000))
+	// Output: order: a key appears twice in one object at line 1, column 10
 }

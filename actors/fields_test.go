@@ -1,13 +1,12 @@
 package actors_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 // cart is a state in whose first build there were only lines.
@@ -90,12 +89,12 @@ func TestG29_UnknownFieldsAreKeptAsTheyWereWritten(t *testing.T) {
 		if string(unknown) != c.unknown {
 			t.Errorf("%s has the unknown members %s, want %s", c.doc, unknown, c.unknown)
 		}
-		if written := actors.AddMissing(json.RawMessage(`{"currency":"USD"}`), unknown); string(written) != c.written {
+		if written := document.AddMissing(json.RawMessage(`{"currency":"USD"}`), unknown); string(written) != c.written {
 			t.Errorf("%s is written as %s, want %s", c.doc, written, c.written)
 		}
 	}
 	// A field that is left out while it is empty can be set later.
-	if got := actors.AddMissing(json.RawMessage(`{"note":"new"}`), json.RawMessage(`{"Note":"","x":1}`)); string(got) != `{"note":"new","x":1}` {
+	if got := document.AddMissing(json.RawMessage(`{"note":"new"}`), json.RawMessage(`{"Note":"","x":1}`)); string(got) != `{"note":"new","x":1}` {
 		t.Errorf("got %s, want one note", got)
 	}
 }
@@ -187,44 +186,4 @@ func TestCheckRefusesOmittedFieldsWithAFreshValue(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) { expectProblem(t, c.err, c.culprit) })
 	}
-}
-
-// FuzzAddMissing compares what is added to a document with what encoding/json finds in it.
-func FuzzAddMissing(f *testing.F) {
-	for _, s := range seeds {
-		f.Add([]byte(s), []byte(`{"a":2,"b":[1,{"c":"}"}],"A\"":3}`))
-	}
-	f.Add([]byte(`{"\\":{"a":1},"\\\"":[],"b" :1 }`), []byte(`{"b":2,"\\":3,"c":4}`))
-	f.Fuzz(func(t *testing.T, doc, more []byte) {
-		got := actors.AddMissing(doc, more) // must not panic, whatever the documents are
-		if actors.CheckDocument("document", doc, 1<<20) != nil || actors.CheckDocument("document", more, 1<<20) != nil {
-			return
-		}
-		if err := actors.CheckDocument("document", got, 2<<20); err != nil {
-			t.Fatalf("%q and %q become %q: %v", doc, more, got, err)
-		}
-		want, add, have := map[string]json.RawMessage{}, map[string]json.RawMessage{}, map[string]json.RawMessage{}
-		if json.Unmarshal(doc, &want) != nil || want == nil || json.Unmarshal(more, &add) != nil {
-			if !bytes.Equal(got, doc) {
-				t.Fatalf("%q and %q become %q, want no change", doc, more, got)
-			}
-			return
-		}
-		keys := make([]string, 0, len(want))
-		for key := range want {
-			keys = append(keys, key)
-		}
-	next:
-		for key, value := range add {
-			for _, other := range keys {
-				if strings.EqualFold(key, other) {
-					continue next
-				}
-			}
-			want[key] = value
-		}
-		if err := json.Unmarshal(got, &have); err != nil || fmt.Sprint(have) != fmt.Sprint(want) {
-			t.Fatalf("%q and %q become %q, want %s", doc, more, got, want)
-		}
-	})
 }

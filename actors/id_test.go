@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // D03: ids are validated before any SQL runs, so the rules are the same on every database.
@@ -46,7 +47,7 @@ func TestD03_IDsAndKeysAreValidated(t *testing.T) {
 	} {
 		for what, check := range map[string]func(string) error{
 			"actor id":        actors.CheckID,
-			"idempotency key": func(s string) error { return actors.CheckKey("idempotency key", s) },
+			"idempotency key": func(s string) error { return untyped.CheckKey("idempotency key", s) },
 		} {
 			err := check(c.id)
 			if c.rule == "" {

@@ -10,6 +10,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // ledger has had two migrations: amounts were texts once, and had no currency.
@@ -22,7 +25,7 @@ func newLedgers() *actors.Type[ledger] {
 	l := actors.Define("ledger", func() ledger { return ledger{Currency: "EUR"} })
 	l.Migrate(2, func(state json.RawMessage) (json.RawMessage, error) {
 		var fields map[string]any
-		if err := actors.DecodeDocument("state", state, &fields); err != nil {
+		if err := document.Decode("state", state, &fields); err != nil {
 			return nil, err
 		}
 		fields["currency"] = "DEM"
@@ -128,8 +131,8 @@ func TestD23_HandlerPanicsBecomeErrors(t *testing.T) {
 			errs := map[string]error{}
 			_, errs["effect"] = chef.Perform(t.Context(), actors.EffectAttempt{Arguments: json.RawMessage(`1`)})
 			if c.name != "Goexit" {
-				_, errs["handler"] = def.Operation(cook.Name()).Perform(state, &actors.Execution{Context: t.Context()}, actors.None{})
-				_, errs["query"] = def.Operation(look.Name()).Perform(state, &actors.Execution{Context: t.Context()}, actors.None{})
+				_, errs["handler"] = def.Operation(cook.Name()).Perform(state, &untyped.Execution{Context: t.Context()}, actors.None{})
+				_, errs["query"] = def.Operation(look.Name()).Perform(state, &untyped.Execution{Context: t.Context()}, actors.None{})
 			}
 			for what, err := range errs {
 				p, ok := errors.AsType[*actors.Panicked](err)
@@ -169,7 +172,7 @@ func TestPanicStackStartsWhereItPanicked(t *testing.T) {
 		return actors.None{}, nil
 	})
 	for _, way := range []string{"panic", "nil map"} {
-		_, err := kitchen.Definition().Operation("cook").Perform(&box{}, &actors.Execution{Context: t.Context()}, way)
+		_, err := kitchen.Definition().Operation("cook").Perform(&box{}, &untyped.Execution{Context: t.Context()}, way)
 		p, ok := errors.AsType[*actors.Panicked](err)
 		if !ok {
 			t.Fatalf("%s: got %v, want a *Panicked", way, err)
@@ -179,7 +182,7 @@ func TestPanicStackStartsWhereItPanicked(t *testing.T) {
 			t.Errorf("%s: the stack does not start at the panic, or has arguments:\n%s", way, p.Stack)
 		}
 	}
-	_, err := actors.EncodeDocument("result", fragile{}, 100)
+	_, err := document.Encode("result", fragile{}, 100)
 	if p, ok := errors.AsType[*actors.Panicked](err); !ok || !strings.Contains(p.Stack, "actors_test.fragile.MarshalJSON") {
 		t.Errorf("got %v, want a *Panicked with the stack of MarshalJSON", err)
 	}
@@ -198,7 +201,7 @@ func TestD23_HookAndObservablePanicsBecomeErrors(t *testing.T) {
 	state := &box{}
 	_, observed := def.Observables()[0].Value(state)
 	for want, err := range map[string]error{
-		"cannot open":  def.Activate(state, &actors.Activation{ID: "a"}),
+		"cannot open":  def.Activate(state, "a", 0),
 		"cannot close": def.Deactivate(state),
 		"cannot count": observed,
 	} {
@@ -216,11 +219,11 @@ func TestCleanTextReplacesInvalidCharactersAndTruncates(t *testing.T) {
 		"bell\a del\x7f":            "bell\uFFFD del\uFFFD",
 		"":                          "",
 	} {
-		if got := actors.CleanText(in, 1000); got != want {
+		if got := usererror.CleanText(in, 1000); got != want {
 			t.Errorf("%q is cleaned to %q, want %q", in, got, want)
 		}
 	}
-	if got := actors.CleanText("ééé", 5); got != "éé" {
+	if got := usererror.CleanText("ééé", 5); got != "éé" {
 		t.Errorf("cut to 5 bytes it is %q, want whole runes", got)
 	}
 }

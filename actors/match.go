@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // matching is what a run knows about calls whose arguments are not those of the stored step at their path. It is empty as long as the function does what
@@ -14,17 +16,9 @@ import (
 // the arguments are equal. The exception is the only call of an effect or message, which cannot be confused with another one (F10). Nothing of this is
 // stored: each replay finds it again.
 type matching struct {
-	byArguments map[string][]*step // stored steps that were not requested yet, in the order in which they began; made at the first difference
-	moved       []*step            // were requested at another path than their own
-	changed     map[callee]*step   // only calls that were requested with other arguments
-}
-
-// callee is an effect, or an operation of all actors of a type.
-type callee struct{ name, actorType string }
-
-func calleeOf(path string) callee {
-	match := stepPath.FindStringSubmatch(path)
-	return callee{match[1], match[2]}
+	byArguments map[string][]*step       // stored steps that were not requested yet, in the order in which they began; made at the first difference
+	moved       []*step                  // were requested at another path than their own
+	changed     map[untyped.Callee]*step // only calls that were requested with other arguments
 }
 
 // match returns the stored step that answers a request whose path is that of the stored step at. It returns nil if none does. arguments is their
@@ -46,9 +40,9 @@ func (r *run) match(at *step, name, arguments string) *step {
 		return nil
 	}
 	if r.changed == nil {
-		r.changed = map[callee]*step{}
+		r.changed = map[untyped.Callee]*step{}
 	}
-	r.changed[calleeOf(at.path)] = at
+	r.changed[untyped.CalleeOf(at.path)] = at
 	return at
 }
 
@@ -62,9 +56,9 @@ func (r *run) findByArguments(path, name, arguments string) *step {
 	}
 	r.byArguments[arguments] = slices.DeleteFunc(r.byArguments[arguments], func(s *step) bool { return s.requested })
 	var first *step
-	scope := scopeOf(path)
+	scope := untyped.ScopeOf(path)
 	for _, s := range r.byArguments[arguments] {
-		prefix := scopeOf(s.path)
+		prefix := untyped.ScopeOf(s.path)
 		switch {
 		case !hasName(s.path[len(prefix):], name):
 		case prefix == scope:
@@ -81,9 +75,6 @@ func compareBeginnings(a, b *step) int {
 	return cmp.Or(cmp.Compare(a.beganIn, b.beganIn), cmp.Compare(len(a.path), len(b.path)), strings.Compare(a.path, b.path))
 }
 
-// scopeOf returns the part of a path that says where in Parallel its step is.
-func scopeOf(path string) string { return path[:stepPath.FindStringSubmatchIndex(path)[2]] }
-
 // hasName reports whether a path without its scope is the name, with or without a count such as #2.
 func hasName(path, name string) bool {
 	count, ok := strings.CutPrefix(path, name)
@@ -92,9 +83,9 @@ func hasName(path, name string) bool {
 
 // isOnlyCall reports whether no other step of the run calls the same effect or message.
 func (r *run) isOnlyCall(only *step) bool {
-	called := calleeOf(only.path)
+	called := untyped.CalleeOf(only.path)
 	for _, s := range r.steps {
-		if s != only && !s.isTimer() && calleeOf(s.path) == called {
+		if s != only && !s.isTimer() && untyped.CalleeOf(s.path) == called {
 			return false
 		}
 	}
@@ -107,7 +98,7 @@ func (r *run) changedCallOf(path string) *step {
 	if r.changed == nil {
 		return nil
 	}
-	return r.changed[calleeOf(path)]
+	return r.changed[untyped.CalleeOf(path)]
 }
 
 // refuse fails the replay or the turn, because the result of a stored step may belong to another call. It returns a step that never ends, so that the
@@ -125,25 +116,24 @@ func (r *run) movedFuture() *step {
 	if r.moved == nil {
 		return nil
 	}
-	oldest := map[callee]int{} // the first turn that has begun a step which is in progress
+	oldest := map[untyped.Callee]int{} // the first turn that has begun a step which is in progress
 	for _, s := range r.steps {
 		if !s.done && !s.isTimer() && s.beganIn > 0 {
-			called := calleeOf(s.path)
+			called := untyped.CalleeOf(s.path)
 			oldest[called] = min(cmp.Or(oldest[called], s.beganIn), s.beganIn)
 		}
 	}
 	for _, s := range r.moved {
-		if turn, ok := oldest[calleeOf(s.path)]; ok && s.future && (!s.done || s.endedIn > turn) {
+		if turn, ok := oldest[untyped.CalleeOf(s.path)]; ok && s.future && (!s.done || s.endedIn > turn) {
 			return s
 		}
 	}
 	return nil
 }
 
-// ChangedSteps returns the paths of the steps that the replay has requested with other arguments than they began with, for an engine. Each is the only
-// call of its effect or message so far, and keeps its stored arguments and result. The turn that makes a second call fails with an *IncompatibleRun.
-func (a *ActiveRun) ChangedSteps() (paths []string) {
-	for _, s := range a.run.changed {
+// ChangedSteps implements untyped.ActiveRun.
+func (r *run) ChangedSteps() (paths []string) {
+	for _, s := range r.changed {
 		paths = append(paths, s.path)
 	}
 	slices.Sort(paths)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // defineCharges returns a build whose workflow has these steps: "approval", "sleep" for a wait with the name of the effect, the amount of a charge, or
@@ -108,7 +110,7 @@ func TestF10_CallInsertedBeforeOneInProgressFailsTheTurnOfTheResult(t *testing.T
 		t.Fatalf("got %v, want a run that lists the charge", err)
 	}
 	for id := range s.effects {
-		err := s.turn(opDone, outcome{EffectID: id, Result: []byte("10")})
+		err := s.turn(untyped.OpDone, untyped.Outcome{EffectID: id, Result: []byte("10")})
 		if e, ok := errors.AsType[*IncompatibleRun](err); !ok || e.Changed != "charge" {
 			t.Errorf("got %v, want an error that names the charge", err)
 		}
@@ -130,7 +132,7 @@ func TestF6_OtherOrderInTheSameBuildHasDiverged(t *testing.T) {
 	s.chargeFor(1)
 	s.chargeFor(2)
 	slices.Reverse(amounts)
-	run, diverged, err := s.def.Replay(Execution{Context: t.Context(), Build: s.build}, s.load(s.doc), s.history)
+	run, diverged, err := s.def.Replay(untyped.Execution{Context: t.Context(), Build: s.build}, s.load(s.doc), s.history)
 	if err != nil || !diverged {
 		t.Fatalf("diverged: %t, %v", diverged, err)
 	}
@@ -152,7 +154,7 @@ func TestF8_IDThatEndsLikeACountIsAnotherStep(t *testing.T) {
 		s.mustTurn("book", None{})
 		calls := 0
 		for ; s.ended == nil; calls++ {
-			s.end(s.run.run.unfinishedSteps()[0].id, 1, nil)
+			s.end(s.run.(*run).unfinishedSteps()[0].id, 1, nil)
 		}
 		if calls != len(ids) {
 			t.Errorf("%q: %d messages were sent", ids, calls)

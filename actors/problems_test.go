@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 type signUp struct {
@@ -61,7 +62,7 @@ func TestProblemsAreLimitedAndStorable(t *testing.T) {
 		p.Add(fmt.Sprint("f", i), "bad", strings.Repeat("\x00\xff€", 1000))
 	}
 	r, _ := errors.AsType[*actors.Rejected](p.Err())
-	if _, err := actors.EncodeDocument("rejection", r, 128<<10); err != nil || len(r.Problems()) != 100 {
+	if _, err := document.Encode("rejection", r, 128<<10); err != nil || len(r.Problems()) != 100 {
 		t.Errorf("%d problems: %v", len(r.Problems()), err)
 	}
 }

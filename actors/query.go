@@ -1,11 +1,15 @@
 package actors
 
-import "context"
+import (
+	"context"
+
+	"github.com/lockstep-go/lockstep/internal/untyped"
+)
 
 // QueryType is a read of state S that is queued in the mailbox like a message.
 type QueryType[S, In, Out any] struct {
 	typ *Type[S]
-	op  *Operation
+	op  *untyped.Operation
 }
 
 // BareQuery is a query without input.
@@ -23,8 +27,8 @@ func Query[S, Out any](t *Type[S], name string, read func(S) Out) *BareQuery[S, 
 func QueryWith[S, In, Out any](t *Type[S], name string, read func(S, In) (Out, error)) *QueryType[S, In, Out] {
 	op := newOperation[In, Out](name)
 	op.ReadOnly = true
-	op.perform = func(state any, _ *Execution, in any) (any, error) { return read(*state.(*S), in.(In)) }
-	t.def.addOperation(op)
+	op.Handler = func(state any, _ *untyped.Execution, in any) (any, error) { return read(*state.(*S), in.(In)) }
+	t.def.AddOperation(op)
 	return &QueryType[S, In, Out]{t, op}
 }
 

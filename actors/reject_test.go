@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 // Handlers quote what a visitor has sent. The rejection must stay small and storable, or the message would become a dead letter.
@@ -21,7 +22,7 @@ func TestTextOfARejectionIsLimitedAndCanBeStored(t *testing.T) {
 		if !ok {
 			t.Fatalf("%.20q is no rejection", text)
 		}
-		if _, err := actors.EncodeDocument("rejection", r, 16<<10); r.Message != want || err != nil {
+		if _, err := document.Encode("rejection", r, 16<<10); r.Message != want || err != nil {
 			t.Errorf("%.20q became %.20q of %d bytes (%v), want %d bytes", text, r.Message, len(r.Message), err, len(want))
 		}
 	}

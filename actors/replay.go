@@ -8,6 +8,10 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // IncompatibleRun reports a run that this build cannot continue: it lacks the workflow, the version with which the run started, or steps that the run has
@@ -35,13 +39,11 @@ func (e *IncompatibleRun) Error() string {
 	return fmt.Sprintf("this build does not have version %d of workflow %q", e.Version, e.Workflow)
 }
 
-// Replay brings a run back into memory. The state is the committed one of its actor, and stays as it is. x has what is the same for all turns. The error is an
-// *IncompatibleRun if another build has to continue the run. diverged reports that the function did something else than in a turn of the
-// same build.
-func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *ActiveRun, diverged bool, err error) {
-	entries := make([]entry, len(history))
+// replay is Definition.Replay.
+func replay(d *Definition, x untyped.Execution, state any, history []untyped.HistoryTurn) (a untyped.ActiveRun, diverged bool, err error) {
+	entries := make([]untyped.Entry, len(history))
 	for n, h := range history {
-		if err := DecodeDocument("history of a run", h.Entry, &entries[n]); err != nil {
+		if err := document.Decode("history of a run", h.Entry, &entries[n]); err != nil {
 			return nil, false, err
 		}
 	}
@@ -52,11 +54,11 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 	if p := entries[0].Part; p != nil {
 		id, workflow = p.Run, p.Workflow
 	}
-	w := d.workflows[workflow]
+	w, _ := d.Workflow(workflow).(*untypedWorkflow)
 	if w == nil || w.versions[entries[0].Version] == nil {
 		return nil, false, &IncompatibleRun{Workflow: workflow, Version: entries[0].Version}
 	}
-	committed := reflect.New(d.stateType).Interface()
+	committed := reflect.New(d.State().Type).Interface()
 	overwrite(committed, state)
 	defer overwrite(state, committed)
 	r := newRun(w, entries[0].Version, id, state)
@@ -98,7 +100,7 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 	}
 	diverged = diverged || slices.ContainsFunc(r.moved, func(s *step) bool { return s.build == x.Build })
 	r.replaying = false
-	return &ActiveRun{r}, diverged, nil
+	return r, diverged, nil
 }
 
 // missingSteps returns the effects and calls of the history that the function has not asked for. Timers do not count: after a new step, the
@@ -113,8 +115,8 @@ func (r *run) missingSteps() (paths []string) {
 }
 
 // replayTurn executes what the function did in a turn. It reports whether the state and the waits are the same afterwards.
-func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (same bool, err error) {
-	defer catch(&err)
+func (r *run) replayTurn(d *Definition, x untyped.Execution, h untyped.HistoryTurn, e *untyped.Entry) (same bool, err error) {
+	defer usererror.Catch(&err)
 	x.Now, x.MessageID, x.Sequence, x.Attempt = time.UnixMicro(e.Now).UTC(), h.MessageID, h.Sequence, e.Attempt
 	x.ReadReminders = func(context.Context) ([]Reminder, error) { return e.Reminders, nil }
 	if e.State != nil {
@@ -131,8 +133,8 @@ func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (s
 	if r.turns == 1 && r.part != nil {
 		h.Operation, h.Arguments = r.part.Workflow, r.part.Input
 	}
-	if r.turns == 1 || IsInternal(h.Operation) {
-		in, err := d.operations[h.Operation].Decode(h.Arguments)
+	if r.turns == 1 || untyped.IsInternal(h.Operation) {
+		in, err := d.Operation(h.Operation).Decode(h.Arguments)
 		if err != nil {
 			return false, err
 		}
@@ -158,7 +160,7 @@ func overwrite(state, by any) { reflect.ValueOf(state).Elem().Set(reflect.ValueO
 // overwriteStored is overwrite without the unexported fields, which are not stored: an activation hook may have set them.
 func overwriteStored(state, by any) {
 	to, from := reflect.ValueOf(state).Elem(), reflect.ValueOf(by).Elem()
-	if to.Kind() != reflect.Struct || marshalsItself(to.Type()) {
+	if to.Kind() != reflect.Struct || document.MarshalsItself(to.Type()) {
 		to.Set(from)
 		return
 	}

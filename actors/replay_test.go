@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // stages are the places at which a run of defineStages waits. Approval and pause are waits, the others are effects.
@@ -161,7 +163,7 @@ func TestF6_OtherWaitInTheSameBuildHasDiverged(t *testing.T) {
 	s := simulate(t, b.Type)
 	s.mustTurn("book", None{})
 	name = "consent"
-	run, diverged, err := s.def.Replay(Execution{Context: t.Context(), Build: s.build}, s.load(s.doc), s.history)
+	run, diverged, err := s.def.Replay(untyped.Execution{Context: t.Context(), Build: s.build}, s.load(s.doc), s.history)
 	if err != nil || !diverged {
 		t.Fatalf("diverged: %t, %v", diverged, err)
 	}
@@ -277,7 +279,7 @@ func TestF9_F10_F11_BuildsThatContinueARun(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			a, _, err := test.typ.Definition().Replay(Execution{Context: t.Context(), Build: test.build}, state, s.history)
+			a, _, err := test.typ.Definition().Replay(untyped.Execution{Context: t.Context(), Build: test.build}, state, s.history)
 			if a != nil {
 				a.Stop()
 			}
@@ -290,7 +292,7 @@ func TestF9_F10_F11_BuildsThatContinueARun(t *testing.T) {
 
 func TestStepIDsAreTheSameInEveryBuild(t *testing.T) {
 	const want = "01a2acc0-3d56-8cb6-b1c1-23545dc05150"
-	if got := stepID("01a2acc0-3d56-7bf2-9a91-65e6872f8af4", nil, "charge"); got != want {
+	if got := untyped.StepID("01a2acc0-3d56-7bf2-9a91-65e6872f8af4", nil, "charge"); got != want {
 		t.Errorf("got %s, want %s: stored runs would not recognize the results of their steps", got, want)
 	}
 }

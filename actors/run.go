@@ -13,24 +13,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/lockstep-go/lockstep/actors/internal/tasks"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
-
-// The messages that the runtime sends to an actor with a run. No client can call them.
-const (
-	opDone      = "$done"       // an effect or a call has a result
-	opDoneAlone = "$done_alone" // like opDone, but never joined with others
-	opResults   = "$results"    // several steps have results: the arguments are an array of those of opDone
-	opFailed    = "$failed"     // an effect was given up, or a call failed
-	opTimer     = "$timer"      // a timeout has passed
-	opCancel    = "$cancel"     // the run that called this one was cancelled, or an operator cancels it
-)
-
-// IsInternal reports whether an operation is for the runtime alone. It is for the runtime.
-func IsInternal(operation string) bool { return strings.HasPrefix(operation, "$") }
 
 // run is an unfinished run in memory. Its function waits between two turns of the actor.
 //
@@ -38,15 +25,15 @@ func IsInternal(operation string) bool { return strings.HasPrefix(operation, "$"
 // known by their paths, so most of the code may change while runs are in progress.
 type run struct {
 	id       string
-	workflow *WorkflowDefinition
+	workflow *untypedWorkflow
 	version  int
-	part     *part           // of the run, if it has continued as new, or nil
-	caller   json.RawMessage // that waits for its end, or nil
-	priority Priority        // of its start message and its effects
-	state    any             // *S, the same as long as the run is in memory
+	part     *untyped.Part    // of the run, if it has continued as new, or nil
+	caller   json.RawMessage  // that waits for its end, or nil
+	priority untyped.Priority // of its start message and its effects
+	state    any              // *S, the same as long as the run is in memory
 	tasks    tasks.Group
-	x        *Execution       // of the current turn
-	bind     func(*Execution) // makes the function's Turn that of x
+	x        *untyped.Execution       // of the current turn
+	bind     func(*untyped.Execution) // makes the function's Turn that of x
 
 	steps      map[string]*step // by path
 	ids        map[string]*step // by id
@@ -55,7 +42,7 @@ type run struct {
 	waits      []string // paths of what the tasks wait for
 	matching
 
-	entry     entry
+	entry     untyped.Entry
 	noted     bool   // the entry is needed
 	known     []byte // the state after the last entry, encoded
 	isKnown   bool   // the state is still that one, because no handler has run since
@@ -77,16 +64,8 @@ type run struct {
 	next   *continuation // with which it continues as new
 }
 
-// part is a run after ContinueAsNew. It has a history of its own.
-type part struct {
-	Run      string          `json:"run"` // id
-	Workflow string          `json:"workflow"`
-	Input    json.RawMessage `json:"input"`
-	Number   int             `json:"number"` // from 1
-}
-
 // stepID returns the id of a step. It is the same in every replay, and the idempotency key of an effect.
-func (r *run) stepID(path string) string { return stepID(r.id, r.part, path) }
+func (r *run) stepID(path string) string { return untyped.StepID(r.id, r.part, path) }
 
 // step is an effect, a call or a timer of a run.
 type step struct {
@@ -109,38 +88,23 @@ type step struct {
 
 func (s *step) isTimer() bool { return s.arguments == "" }
 
-// ActiveRun is a run in memory. It belongs to the activation of its actor. It is for the runtime.
-type ActiveRun struct{ run *run }
+// Stop implements untyped.ActiveRun.
+func (r *run) Stop() { r.tasks.Stop() }
 
-// RunTurn is what a turn did with the run of its actor. It is for the runtime.
-type RunTurn struct {
-	ID       string // of the run: that of its start message
-	Workflow string
-	Started  bool
-	Part     bool            // the run has continued as new, so the entry begins its history again
-	Turns    int             // in the history
-	Entry    json.RawMessage // for the history
-	State    json.RawMessage // of the actor afterwards, encoded
-	Ended    bool
-	Result   any             // of the function
-	Err      error           // that ended the run
-	Caller   json.RawMessage // that waits for the end of the run, or nil
-}
+// runOf returns the unfinished run of a turn's actor, which must have one.
+func runOf(x *untyped.Execution) *run { return x.Run.(*run) }
 
-// Stop ends the goroutines of a run that leaves the memory. A replay continues it.
-func (a *ActiveRun) Stop() { a.run.tasks.Stop() }
-
-func newRun(w *WorkflowDefinition, version int, id string, state any) *run {
+func newRun(w *untypedWorkflow, version int, id string, state any) *run {
 	r := &run{
 		id: id, workflow: w, version: version, state: state,
 		steps: map[string]*step{}, ids: map[string]*step{}, records: map[string]json.RawMessage{},
 	}
-	r.tasks.Recovered = func(value any) error { return NewPanicked(value) }
+	r.tasks.Recovered = func(value any) error { return usererror.NewPanicked(value) }
 	return r
 }
 
 // startRun begins a run in the turn of its start message.
-func (x *Execution) startRun(w *WorkflowDefinition, state, in any) error {
+func startRun(x *untyped.Execution, w *untypedWorkflow, state, in any) error {
 	if x.Run != nil {
 		return Reject("workflow_exists", "The actor has an unfinished run.")
 	}
@@ -149,13 +113,13 @@ func (x *Execution) startRun(w *WorkflowDefinition, state, in any) error {
 		if err != nil {
 			return err
 		}
-		if latest != "" && !w.actor.allowsRunAfter(latest, status) {
+		if latest != "" && !allowsRunAfter(w.actor, latest, status) {
 			return Reject("workflow_exists", "The actor's last run has ended, and no other may follow it.")
 		}
 	}
 	r := newRun(w, w.latest(), x.MessageID, state)
 	r.caller, r.priority = x.Caller, x.Priority
-	x.Run = &ActiveRun{r}
+	x.Run = r
 	r.beginTurn(x)
 	r.entry.Caller, r.entry.Priority, r.noted = r.caller, r.priority, true
 	r.start(in)
@@ -179,15 +143,21 @@ func (r *run) start(in any) {
 // isFirstTurn reports whether an error of the function is the answer to the start.
 func (r *run) isFirstTurn() bool { return r.turns == 1 && r.part == nil }
 
-// beginTurn makes the run part of a turn, before its message is handled.
-func (r *run) beginTurn(x *Execution) {
+// BeginTurn implements untyped.ActiveRun.
+func (r *run) BeginTurn(x *untyped.Execution, operation string) {
+	r.isKnown = r.isKnown && untyped.IsInternal(operation)
+	r.beginTurn(x)
+}
+
+// beginTurn makes the run part of a turn.
+func (r *run) beginTurn(x *untyped.Execution) {
 	r.x, r.noted = x, false
 	r.turns++
-	r.entry = entry{Version: r.version, Build: x.Build, Now: x.Now.UnixMicro(), Attempt: x.Attempt}
+	r.entry = untyped.Entry{Version: r.version, Build: x.Build, Now: x.Now.UnixMicro(), Attempt: x.Attempt}
 	if r.bind != nil {
 		r.bind(x)
 	}
-	if read := x.reminderReader(); read != nil && !r.replaying {
+	if read := x.ReadReminders; read != nil && !r.replaying {
 		x.ReadReminders = func(ctx context.Context) ([]Reminder, error) {
 			list, err := read(ctx)
 			r.entry.Reminders = list
@@ -209,8 +179,8 @@ func (r *run) addLate() {
 	r.lateSteps, r.lateRecords = nil, nil
 }
 
-// endTurn lets the function go on as far as it can, after the message was handled. The error fails the turn.
-func (r *run) endTurn() error {
+// EndTurn lets the function go on as far as it can, after the message was handled. The error fails the turn.
+func (r *run) EndTurn() error {
 	r.addLate()
 	r.x.ContinuesRun = !r.isFirstTurn() // a condition may panic
 	var handlerErr error
@@ -247,7 +217,7 @@ func (r *run) endTurn() error {
 	r.entry.After, r.entry.Waits = hash(r.known), slices.Clone(r.firstWaits())
 	r.entry.Compensations, r.entry.Compensating = len(r.onFailure), r.compensating
 	doc, err := json.Marshal(r.entry)
-	r.x.RunTurn = &RunTurn{
+	r.x.RunTurn = &untyped.RunTurn{
 		ID: r.id, Workflow: r.workflow.Name, Started: r.isFirstTurn(), Part: r.turns == 1 && r.part != nil, Turns: r.turns, Entry: doc, State: r.known,
 		Ended: r.ended, Result: r.result, Err: r.err, Caller: r.caller,
 	}
@@ -278,20 +248,20 @@ func (r *run) continueAsNew() error {
 		number += r.part.Number
 	}
 	next := newRun(r.workflow, r.workflow.latest(), r.id, r.state)
-	next.part = &part{r.id, r.workflow.Name, r.next.input, number}
+	next.part = &untyped.Part{Run: r.id, Workflow: r.workflow.Name, Input: r.next.input, Number: number}
 	next.caller, next.priority = r.caller, r.priority
-	r.x.Run = &ActiveRun{next}
+	r.x.Run = next
 	next.beginTurn(r.x)
 	next.entry.Part, next.entry.Caller, next.entry.Priority, next.noted = next.part, next.caller, next.priority, true
 	next.start(r.next.decoded)
-	return next.endTurn()
+	return next.EndTurn()
 }
 
 // firstWaits returns as many of the current waits as an entry names.
-func (r *run) firstWaits() []string { return r.waits[:min(len(r.waits), maxWaits)] }
+func (r *run) firstWaits() []string { return r.waits[:min(len(r.waits), untyped.MaxWaits)] }
 
 func (r *run) encodeState() (json.RawMessage, error) {
-	return EncodeDocument("state", r.state, cmp.Or(r.x.StateBytes, 64<<20))
+	return document.Encode("state", r.state, cmp.Or(r.x.StateBytes, 64<<20))
 }
 
 func hash(doc []byte) string {
@@ -362,19 +332,6 @@ func (r *run) beginStep(s *step) {
 	s.begin()
 }
 
-// stepID returns a UUID that begins with the time in the run's id and goes on with a hash. The time keeps the steps of a run close together
-// in the database's indexes, so that a commit writes fewer pages. Unfinished runs depend on this formula, so it must not change.
-func stepID(run string, p *part, path string) string {
-	id, _ := uuid.Parse(run) // any other text has no time, and the hash suffices
-	if p != nil {
-		run += fmt.Sprint("\n", p.Number)
-	}
-	sum := sha256.Sum256([]byte(run + "\n" + path))
-	copy(id[6:], sum[:])
-	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // version 8: made by a rule of our own
-	return id.String()
-}
-
 // wait waits until ready reports true. Operators see the path.
 func (r *run) wait(path string, ready func() bool) {
 	r.waits = append(r.waits, path)
@@ -434,22 +391,16 @@ func (r *run) setCancelled(reason string) {
 // cancelEffect makes an effect end without another attempt. An attempt in progress can still succeed.
 func (r *run) cancelEffect(s *step) {
 	s.withdrawn = true
-	if slices.ContainsFunc(r.x.CancelledEffects, func(e CancelledEffect) bool { return e.ID == s.id }) {
+	if slices.ContainsFunc(r.x.CancelledEffects, func(e untyped.CancelledEffect) bool { return e.ID == s.id }) {
 		return
 	}
-	r.x.CancelledEffects = append(r.x.CancelledEffects, CancelledEffect{s.id, Call{Operation: opFailed, Arguments: EffectCancelled(s.id)}})
+	r.x.CancelledEffects = append(r.x.CancelledEffects, untyped.CancelledEffect{ID: s.id, Message: Call{Operation: untyped.OpFailed, Arguments: untyped.EffectCancelled(s.id)}})
 }
 
 // wants reports whether the step with an id is in progress, and was not cancelled.
 func (r *run) wants(id string) bool {
 	s := r.ids[id]
 	return s != nil && !s.done && !s.withdrawn
-}
-
-// EffectCancelled encodes the arguments of the failure message for an effect that its run has cancelled. It is for the runtime.
-func EffectCancelled(id string) json.RawMessage {
-	doc, _ := json.Marshal(outcome{EffectID: id, Code: cancelled}) // a struct of strings can always be encoded
-	return doc
 }
 
 // unfinishedSteps returns the steps in progress, in the order of their paths.
@@ -464,13 +415,13 @@ func (r *run) unfinishedSteps() (steps []*step) {
 }
 
 func (r *run) setTimer(s *step, d time.Duration) {
-	doc, _ := json.Marshal(outcome{EffectID: s.id}) // a struct of strings can always be encoded
-	r.x.Reminders = append(r.x.Reminders, ReminderIntent{Operation: opTimer, Key: s.id, Arguments: doc, When: In(d), CatchUp: Latest})
+	doc, _ := json.Marshal(untyped.Outcome{EffectID: s.id}) // a struct of strings can always be encoded
+	r.x.Reminders = append(r.x.Reminders, untyped.ReminderIntent{Operation: untyped.OpTimer, Key: s.id, Arguments: doc, When: In(d), CatchUp: Latest})
 }
 
 func (r *run) stopTimer(s *step) {
 	if !s.done {
-		r.x.Reminders = append(r.x.Reminders, ReminderIntent{Operation: opTimer, Key: s.id, CatchUp: Latest, Cancel: true})
+		r.x.Reminders = append(r.x.Reminders, untyped.ReminderIntent{Operation: untyped.OpTimer, Key: s.id, CatchUp: Latest, Cancel: true})
 	}
 	r.end(s)
 }
@@ -498,37 +449,28 @@ func (r *run) record(path string, value json.RawMessage) {
 	(*values)[path], r.noted = value, true
 }
 
-// outcome is what the messages of the runtime carry: the end of a step.
-type outcome struct {
-	EffectID string          `json:"effect_id"`
-	Result   json.RawMessage `json:"result,omitempty"`
-	Code     string          `json:"code,omitempty"`
-	Message  string          `json:"message,omitempty"`
-	Details  json.RawMessage `json:"details,omitempty"`
-}
-
 // runOperations are the messages of the runtime.
-func runOperations() []*Operation {
-	list := []*Operation{
-		newOperation[outcome, None](opDone), newOperation[outcome, None](opDoneAlone), newOperation[[]outcome, None](opResults),
-		newOperation[outcome, None](opFailed), newOperation[outcome, None](opTimer),
+func runOperations() []*untyped.Operation {
+	list := []*untyped.Operation{
+		newOperation[untyped.Outcome, None](untyped.OpDone), newOperation[untyped.Outcome, None](untyped.OpDoneAlone), newOperation[[]untyped.Outcome, None](untyped.OpResults),
+		newOperation[untyped.Outcome, None](untyped.OpFailed), newOperation[untyped.Outcome, None](untyped.OpTimer),
 	}
 	for _, op := range list {
-		op.perform = func(_ any, x *Execution, in any) (any, error) {
+		op.Handler = func(_ any, x *untyped.Execution, in any) (any, error) {
 			if x.Run != nil { // otherwise the run has ended
-				x.Run.run.receive(op.Name, in)
+				runOf(x).receive(op.Name, in)
 			}
 			return None{}, nil
 		}
 	}
-	cancel := newOperation[outcome, None](opCancel)
-	cancel.perform = func(_ any, x *Execution, in any) (any, error) {
-		switch step := in.(outcome).EffectID; {
+	cancel := newOperation[untyped.Outcome, None](untyped.OpCancel)
+	cancel.Handler = func(_ any, x *untyped.Execution, in any) (any, error) {
+		switch step := in.(untyped.Outcome).EffectID; {
 		case x.Run == nil:
 		case step == "":
-			x.Run.run.cancel("an operator has cancelled it")
-		case x.Run.run.isCallOf(step):
-			x.Run.run.cancel("the run that called it was cancelled")
+			runOf(x).cancel("an operator has cancelled it")
+		case runOf(x).isCallOf(step):
+			runOf(x).cancel("the run that called it was cancelled")
 		}
 		return None{}, nil
 	}
@@ -538,32 +480,32 @@ func runOperations() []*Operation {
 // receive ends the steps that a message of the runtime names. in is its decoded arguments.
 func (r *run) receive(operation string, in any) {
 	switch in := in.(type) {
-	case outcome:
+	case untyped.Outcome:
 		r.finish(operation, in)
-	case []outcome:
+	case []untyped.Outcome:
 		for _, o := range in {
-			r.finish(opDone, o)
+			r.finish(untyped.OpDone, o)
 		}
 	}
 }
 
 // finish ends a step.
-func (r *run) finish(operation string, o outcome) {
+func (r *run) finish(operation string, o untyped.Outcome) {
 	s := r.ids[o.EffectID]
 	if s == nil || s.done {
 		return
 	}
 	r.end(s)
 	s.result, r.noted = o.Result, true
-	if operation != opFailed {
+	if operation != untyped.OpFailed {
 		return
 	}
-	s.err = endings[o.Code]
+	s.err = untyped.Endings[o.Code]
 	switch {
-	case o.Code == cancelled && r.cancelled != nil:
+	case o.Code == untyped.CodeCancelled && r.cancelled != nil:
 		s.err = r.cancelled
 	case s.err != nil:
-	case o.Code == failed:
+	case o.Code == untyped.CodeFailed:
 		s.err = &StepFailed{s.path}
 	default:
 		s.err = &Rejected{Code: o.Code, Message: o.Message, Details: o.Details}

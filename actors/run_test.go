@@ -13,6 +13,9 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // purchase buys goods from the cheapest of several suppliers.
@@ -111,24 +114,24 @@ type simulation struct {
 	now     time.Time
 	state   any
 	doc     json.RawMessage // committed
-	run     *ActiveRun
-	history []HistoryTurn
-	effects map[string]EffectIntent
-	timers  map[string]ReminderIntent
+	run     untyped.ActiveRun
+	history []untyped.HistoryTurn
+	effects map[string]untyped.EffectIntent
+	timers  map[string]untyped.ReminderIntent
 	turns   int
-	ended   *RunTurn
+	ended   *untyped.RunTurn
 	evict   func() bool
 	build   string
 	version int // of doc
 }
 
 func simulate[S any](t *testing.T, typ *Type[S]) *simulation {
-	s := &simulation{t: t, def: typ.Definition(), now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), effects: map[string]EffectIntent{}, timers: map[string]ReminderIntent{}, evict: func() bool { return false }, build: "b", version: 1}
+	s := &simulation{t: t, def: typ.Definition(), now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), effects: map[string]untyped.EffectIntent{}, timers: map[string]untyped.ReminderIntent{}, evict: func() bool { return false }, build: "b", version: 1}
 	if err := s.def.Check(); err != nil {
 		t.Fatal(err)
 	}
-	s.state = s.def.fresh()
-	s.doc, _ = EncodeDocument("state", s.state, 1<<20)
+	s.state, _ = s.def.Load(0, nil)
+	s.doc, _ = document.Encode("state", s.state, 1<<20)
 	t.Cleanup(s.drop)
 	return s
 }
@@ -153,7 +156,7 @@ func (s *simulation) turn(operation string, in any) error {
 	s.t.Helper()
 	s.turns++
 	s.now = s.now.Add(time.Second)
-	arguments, err := EncodeDocument("arguments", in, 1<<20)
+	arguments, err := document.Encode("arguments", in, 1<<20)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -162,7 +165,7 @@ func (s *simulation) turn(operation string, in any) error {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	x := &Execution{Context: context.Background(), Now: s.now, MessageID: fmt.Sprint("m", s.turns), Sequence: int64(s.turns), Attempt: 1, Build: s.build, Run: s.run}
+	x := &untyped.Execution{Context: context.Background(), Now: s.now, MessageID: fmt.Sprint("m", s.turns), Sequence: int64(s.turns), Attempt: 1, Build: s.build, Run: s.run}
 	_, err = op.Perform(s.state, x, decoded)
 	if err == nil {
 		err = x.Err()
@@ -181,9 +184,9 @@ func (s *simulation) turn(operation string, in any) error {
 	return nil
 }
 
-func (s *simulation) commit(x *Execution, operation string, arguments json.RawMessage) {
+func (s *simulation) commit(x *untyped.Execution, operation string, arguments json.RawMessage) {
 	s.run, s.version = x.Run, s.def.StateVersion()
-	s.doc, _ = EncodeDocument("state", s.state, 1<<20)
+	s.doc, _ = document.Encode("state", s.state, 1<<20)
 	for _, e := range x.Effects {
 		if s.effects[e.ID].ID != "" {
 			s.t.Fatalf("effect %s begins twice", e.Name)
@@ -200,7 +203,7 @@ func (s *simulation) commit(x *Execution, operation string, arguments json.RawMe
 	if x.RunTurn == nil {
 		return
 	}
-	s.history = append(s.history, HistoryTurn{x.MessageID, x.Sequence, operation, arguments, x.RunTurn.Entry})
+	s.history = append(s.history, untyped.HistoryTurn{MessageID: x.MessageID, Sequence: x.Sequence, Operation: operation, Arguments: arguments, Entry: x.RunTurn.Entry})
 	if x.RunTurn.Ended {
 		s.drop()
 		s.history, s.ended = nil, x.RunTurn
@@ -217,17 +220,17 @@ func (s *simulation) checkReplay() {
 		return
 	}
 	state := s.load(s.doc)
-	again, diverged, err := s.def.Replay(Execution{Context: context.Background(), Build: s.build}, state, s.history)
+	again, diverged, err := s.def.Replay(untyped.Execution{Context: context.Background(), Build: s.build}, state, s.history)
 	if err != nil || diverged {
 		s.t.Fatalf("replay after turn %d: diverged %t, %v", s.turns, diverged, err)
 	}
-	if doc, _ := EncodeDocument("state", state, 1<<20); string(doc) != string(s.doc) {
+	if doc, _ := document.Encode("state", state, 1<<20); string(doc) != string(s.doc) {
 		s.t.Fatalf("the replay changes the state to %s from %s", doc, s.doc)
 	}
-	if s.run != nil && !slices.Equal(again.run.waits, s.run.run.waits) {
-		s.t.Fatalf("the replayed run waits for %v, the other for %v", again.run.waits, s.run.run.waits)
+	if s.run != nil && !slices.Equal(again.(*run).waits, s.run.(*run).waits) {
+		s.t.Fatalf("the replayed run waits for %v, the other for %v", again.(*run).waits, s.run.(*run).waits)
 	}
-	if slices.ContainsFunc(again.run.lateSteps, func(late *step) bool { return !late.done }) {
+	if slices.ContainsFunc(again.(*run).lateSteps, func(late *step) bool { return !late.done }) {
 		s.t.Fatal("the replay begins steps")
 	}
 	if s.run == nil || s.evict() {
@@ -246,7 +249,7 @@ func (s *simulation) deploy(build string, typ AnyType) error {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	run, diverged, err := def.Replay(Execution{Context: context.Background(), Build: build}, state, s.history)
+	run, diverged, err := def.Replay(untyped.Execution{Context: context.Background(), Build: build}, state, s.history)
 	if err != nil {
 		return err
 	}
@@ -296,13 +299,13 @@ func (s *simulation) finish(name string, result any, err error) {
 func (s *simulation) end(id string, result any, failure error) {
 	s.t.Helper()
 	delete(s.effects, id)
-	o, operation := outcome{EffectID: id}, opDone
+	o, operation := untyped.Outcome{EffectID: id}, untyped.OpDone
 	if rejected, ok := errors.AsType[*Rejected](failure); ok {
-		o.Code, o.Message, operation = rejected.Code, rejected.Message, opFailed
+		o.Code, o.Message, operation = rejected.Code, rejected.Message, untyped.OpFailed
 	} else if failure != nil {
-		o.Code, operation = "failed", opFailed
+		o.Code, operation = "failed", untyped.OpFailed
 	} else {
-		o.Result, _ = EncodeDocument("result", result, 1<<20)
+		o.Result, _ = document.Encode("result", result, 1<<20)
 	}
 	if err := s.turn(operation, o); err != nil {
 		s.t.Fatal(err)
@@ -568,7 +571,7 @@ func TestF6_ReplayOfRandomRuns(t *testing.T) {
 		}
 		for n := 0; s.ended == nil; n++ {
 			if n > 300 {
-				t.Fatalf("seed %d: the run does not end: %s, waits %v", seed, s.doc, s.run.run.waits)
+				t.Fatalf("seed %d: the run does not end: %s, waits %v", seed, s.doc, s.run.(*run).waits)
 			}
 			switch k := r.IntN(8); {
 			case k == 0:

@@ -10,19 +10,20 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var turnStart = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 // perform runs do as a turn of an actor with the given stored reminders.
-func perform(t *testing.T, reminders []actors.Reminder, do func(*actors.Turn[box]) error) (*actors.Execution, error) {
+func perform(t *testing.T, reminders []actors.Reminder, do func(*actors.Turn[box]) error) (*untyped.Execution, error) {
 	t.Helper()
 	typ := actors.Define("stage", func() box { return box{} })
 	act := actors.Bare(typ, "act")
 	// The handles under test are of the type box: a turn of another type of the same state stands in for one.
 	act.Handle(func(_ *box, turn *actors.Turn[box]) error { return do(turn) })
-	x := &actors.Execution{
-		Context: actors.WithTurn(t.Context()), Now: turnStart, ActorID: "a", MessageID: "m", Sequence: 7, Attempt: 2, Payload: 100,
+	x := &untyped.Execution{
+		Context: untyped.WithTurn(t.Context()), Now: turnStart, ActorID: "a", MessageID: "m", Sequence: 7, Attempt: 2, Payload: 100,
 		ReadReminders: func(context.Context) ([]actors.Reminder, error) { return reminders, nil },
 	}
 	_, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{})
@@ -37,7 +38,7 @@ func TestTurnReturnsTheValuesOfItsExecution(t *testing.T) {
 		if typ, id := turn.Self().Address(); typ != "stage" || id != "a" {
 			t.Errorf("Self is %s %s", typ, id)
 		}
-		if !actors.InTurn(turn.Context()) {
+		if !untyped.InTurn(turn.Context()) {
 			t.Error("its context is not marked")
 		}
 		return nil
@@ -160,7 +161,7 @@ func TestScheduledReturnsDatabaseErrors(t *testing.T) {
 		_, _, err := act.Scheduled(turn)
 		return err
 	})
-	x := &actors.Execution{Context: t.Context(), ReadReminders: func(context.Context) ([]actors.Reminder, error) { return nil, readErr }}
+	x := &untyped.Execution{Context: t.Context(), ReadReminders: func(context.Context) ([]actors.Reminder, error) { return nil, readErr }}
 	if _, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{}); !errors.Is(err, readErr) {
 		t.Errorf("got %v, want the database's error", err)
 	}
@@ -211,14 +212,21 @@ func TestTimesThatCannotBeStoredAreRefused(t *testing.T) {
 	}
 }
 
+func TestInvalidScheduleIsNotRetried(t *testing.T) {
+	_, err := put.Tell(t.Context(), &recorder{}, boxes.Ref("a"), 1, actors.Available(actors.Cron("0 0 30 2 *", time.UTC)))
+	if _, ok := errors.AsType[*actors.InvalidSchedule](err); !ok || !actors.IsPermanent(err) {
+		t.Errorf("Tell returns %v, want an *InvalidSchedule that is permanent", err)
+	}
+}
+
 func TestDerivedContextsStayInTurnAndTransaction(t *testing.T) {
 	ctx := t.Context()
-	if actors.InTurn(ctx) || actors.InTransaction(ctx) {
+	if untyped.InTurn(ctx) || untyped.InTransaction(ctx) {
 		t.Error("a plain context is marked")
 	}
-	derived, cancel := context.WithTimeout(context.WithoutCancel(actors.WithTurn(actors.WithTransaction(ctx))), time.Hour)
+	derived, cancel := context.WithTimeout(context.WithoutCancel(untyped.WithTurn(untyped.WithTransaction(ctx))), time.Hour)
 	defer cancel()
-	if !actors.InTurn(derived) || !actors.InTransaction(derived) {
+	if !untyped.InTurn(derived) || !untyped.InTransaction(derived) {
 		t.Error("a derived context has lost its marks")
 	}
 }

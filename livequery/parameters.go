@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/querydef"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
@@ -35,7 +34,7 @@ func isKey(typ reflect.Type) bool {
 func keyText(key any) (text string, err error) {
 	defer func() { // the method Value of a key is application code
 		if p := recover(); p != nil {
-			err = actors.NewPanicked(p)
+			err = usererror.NewPanicked(p)
 		}
 	}()
 	value, err := driver.DefaultParameterConverter.ConvertValue(key)

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
@@ -22,16 +21,13 @@ var occurrence = time.Date(2026, 3, 9, 15, 30, 0, 0, time.FixedZone("CET", 3600)
 
 // Databases have these names, so never change an expected text.
 func TestStoredNamesStayTheSame(t *testing.T) {
-	replaced, idempotent := actors.JobActorIDs("order:7")
 	for _, c := range []struct{ got, want string }{
 		{jobactor.Type("send_mail"), "job:send_mail"},
 		{jobactor.AfterTypes, "job;"},
 		{jobactor.IdempotentID("order:7"), idempotentID},
 		{jobactor.ReplaceID("Order 7/ü"), "for-Order 7/ü"},
 		{jobactor.OccurrenceID(occurrence, "5f3a"), occurrenceID},
-		{actors.JobPrefix, "job:"},
-		{replaced, "for-order:7"},
-		{idempotent, idempotentID},
+		{jobactor.TypePrefix, "job:"},
 	} {
 		if c.got != c.want {
 			t.Errorf("got %q, want %q", c.got, c.want)
@@ -77,8 +73,8 @@ func TestIDShowsHowAJobWasEnqueued(t *testing.T) {
 		if got := (facts{key, ok, jobactor.HasIdempotencyKey(id), jobactor.EndsWithItsJob(id)}); got != want {
 			t.Errorf("%s: got %+v, want %+v", id, got, want)
 		}
-		key, ok = actors.JobKey(id)
-		if got := (facts{key, ok, actors.IsKeyedJob(id), actors.EndsWithItsJob(id)}); got != want {
+		key, ok = jobactor.ReplaceKey(id)
+		if got := (facts{key, ok, jobactor.HasIdempotencyKey(id), jobactor.EndsWithItsJob(id)}); got != want {
 			t.Errorf("%s: got %+v from package actors, want %+v", id, got, want)
 		}
 	}
@@ -97,7 +93,7 @@ func TestTimeIsTheOccurrenceOrThatOfTheJobsID(t *testing.T) {
 func TestDriversHaveTheSameTypePrefix(t *testing.T) {
 	const want = "target_type NOT LIKE '" + jobactor.TypePrefix + "%'"
 	for _, driver := range []string{"sqlite", "postgres", "mysql"} {
-		file := filepath.Join("../../internal/store", driver, "sql/destroy.sql")
+		file := filepath.Join("../../runtime/store", driver, "sql/destroy.sql")
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -7,7 +7,7 @@ import "context"
 // MaxBytes limits the JSON of Parameters.
 const MaxBytes = 1 << 20
 
-// Parameters are those of a live query that only views.Read reads. No token contains them, so actors.MaxParameterBytes does not apply.
+// Parameters are those of a live query that only views.Read reads. No token contains them, so untyped.MaxParameterBytes does not apply.
 type Parameters interface {
 	AreInNoToken()
 }

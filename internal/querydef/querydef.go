@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
@@ -22,9 +23,9 @@ import (
 type ReadFunc func(ctx context.Context, tx, parameters any) (any, error)
 
 // New returns a query without its type parameters.
-func New(tx, parameters reflect.Type, tables []string, read ReadFunc) *actors.LiveQuery {
-	def := &actors.LiveQuery{
-		Tables: SortedSet(tables), Keys: map[string]actors.LiveQueryKey{}, Every: time.Minute,
+func New(tx, parameters reflect.Type, tables []string, read ReadFunc) *untyped.LiveQuery {
+	def := &untyped.LiveQuery{
+		Tables: SortedSet(tables), Keys: map[string]untyped.LiveQueryKey{}, Every: time.Minute,
 		Tx: tx, Parameters: parameters, SQL: reflect.TypeFor[*sql.Tx]().AssignableTo(tx),
 		Function: func(ctx context.Context, tx, parameters any) (any, error) {
 			result, err := read(ctx, tx, parameters)
@@ -49,7 +50,7 @@ func SortedSet(names []string) []string { return slices.Compact(slices.Sorted(sl
 // SetEvery sets the interval of a query.
 //
 //go:noinline
-func SetEvery(def *actors.LiveQuery, d time.Duration) {
+func SetEvery(def *untyped.LiveQuery, d time.Duration) {
 	if d < time.Second {
 		AddProblem(def, "Every is %v, must be at least 1s", d)
 	}
@@ -57,7 +58,7 @@ func SetEvery(def *actors.LiveQuery, d time.Duration) {
 }
 
 // AddProblem notes a mistake, which the runtime reports when it opens.
-func AddProblem(def *actors.LiveQuery, format string, args ...any) {
+func AddProblem(def *untyped.LiveQuery, format string, args ...any) {
 	def.Problems = append(def.Problems, fmt.Errorf(format, args...))
 }
 

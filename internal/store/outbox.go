@@ -134,15 +134,6 @@ type Send struct {
 	DeliverAfter time.Duration // until it is moved into the mailbox
 }
 
-// Answer returns the message that reports how a call of m has ended to the run that waits for it (F14). It has no id yet.
-func Answer(m *Message, caller, result json.RawMessage, end error) (Send, error) {
-	c, err := actors.Answer(caller, result, end)
-	return Send{
-		To:      Key{Type: c.Type, ID: c.ID},
-		Message: Message{Operation: c.Operation, Arguments: c.Arguments, MaxAttempts: m.MaxAttempts, Meta: m.Meta, Priority: m.Priority},
-	}, err
-}
-
 // Broadcast describes what a commit changed (G27).
 type Broadcast = actors.Broadcast
 

@@ -1,4 +1,4 @@
-package actors_test
+package document_test
 
 import (
 	"encoding/json"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 type priceList struct {
@@ -24,7 +25,7 @@ func TestDecodeStrictSkipsAByteOrderMark(t *testing.T) {
 	if err := actors.DecodeStrict("file", []byte("\ufeff"+doc), &list, len(doc)); err != nil || list.Name != "tea" {
 		t.Errorf("%+v, %v", list, err)
 	}
-	if actors.CheckDocument("file", []byte("\ufeff"+doc), 100) == nil {
+	if document.Check("file", []byte("\ufeff"+doc), 100) == nil {
 		t.Error("a document with the mark can be stored")
 	}
 }

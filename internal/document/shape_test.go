@@ -1,4 +1,4 @@
-package actors_test
+package document_test
 
 import (
 	"encoding/json"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 type bankCard struct {
@@ -35,7 +36,7 @@ type cardWallet struct {
 }
 
 func TestO5_HiddenFieldsAreRemovedAtAnyDepth(t *testing.T) {
-	shape := actors.Shape{Type: reflect.TypeFor[cardWallet]()}
+	shape := document.Shape{Type: reflect.TypeFor[cardWallet]()}
 	for name, c := range map[string]struct{ doc, want string }{
 		"embedded":               {`{"holder":"ada","number":"x","Password":"x"}`, `{"holder":"ada"}`},
 		"slice":                  {`{"list":[{"holder":"ada","number":"x"}, {"number":"x"}]}`, `{"list":[{"holder":"ada"},{}]}`},
@@ -51,7 +52,7 @@ func TestO5_HiddenFieldsAreRemovedAtAnyDepth(t *testing.T) {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}
-	if got := (actors.Shape{}).Visible([]byte(`"x"`)); got != nil {
+	if got := (document.Shape{}).Visible([]byte(`"x"`)); got != nil {
 		t.Errorf("a document of an unknown type is shown: %s", got)
 	}
 }
@@ -62,7 +63,7 @@ func TestO5_EditOfARecordWithHiddenFieldsIsNotShown(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return string(actors.Shape{Type: reflect.TypeOf(edit)}.Visible(doc))
+		return string(document.Shape{Type: reflect.TypeOf(edit)}.Visible(doc))
 	}
 	if got := visible(actors.NewEdit(bankCard{Number: "4000"}, bankCard{Number: "4111"})); got != "null" {
 		t.Errorf("operators see %s", got)
@@ -74,7 +75,7 @@ func TestO5_EditOfARecordWithHiddenFieldsIsNotShown(t *testing.T) {
 
 func TestO14_RemovingHiddenFieldsKeepsNumbersExact(t *testing.T) {
 	const doc = `{"cents":18446744073709551615,"any":[9007199254740993,1.10,1e400]}`
-	if got := (actors.Shape{Type: reflect.TypeFor[cardWallet]()}).Visible([]byte(doc)); string(got) != doc {
+	if got := (document.Shape{Type: reflect.TypeFor[cardWallet]()}).Visible([]byte(doc)); string(got) != doc {
 		t.Errorf("got %s, want %s", got, doc)
 	}
 }

@@ -1,4 +1,4 @@
-package actors
+package document
 
 import (
 	"cmp"
@@ -13,10 +13,10 @@ import (
 )
 
 // Shape describes the JSON of a Go type, for tools that show documents to operators or make forms for them. The zero Shape is that of a
-// type which this build does not know. It is for the runtime.
+// type which this build does not know.
 type Shape struct{ Type reflect.Type }
 
-// Field is a field of a struct as it appears in JSON. It is for the runtime.
+// Field is a field of a struct as it appears in JSON.
 type Field struct {
 	Shape
 	Name   string // its key
@@ -25,55 +25,6 @@ type Field struct {
 
 	depth int // of embedding
 }
-
-// State returns the shape of the type's state.
-func (d *Definition) State() Shape { return Shape{d.stateType} }
-
-// Operations returns the messages and queries that clients can call, sorted by name.
-func (d *Definition) Operations() (list []*Operation) {
-	for _, name := range slices.Sorted(maps.Keys(d.operations)) {
-		if !IsInternal(name) && !d.operations[name].IsReport {
-			list = append(list, d.operations[name])
-		}
-	}
-	return list
-}
-
-// WorkflowResult returns the shape of what a workflow of the type returns.
-func (d *Definition) WorkflowResult(name string) Shape {
-	if w := d.workflows[name]; w != nil {
-		return Shape{w.output}
-	}
-	return Shape{}
-}
-
-// stepEnd is what operators see of a message that ends a step. The message does not name the types of its other values.
-type stepEnd struct {
-	EffectID string `json:"effect_id"`
-	Attempts int    `json:"attempts"`
-	Code     string `json:"code"`
-	Message  string `json:"message"`
-}
-
-// Input returns the shape of the operation's arguments.
-func (o *Operation) Input() Shape {
-	switch {
-	case o.Name == opResults:
-		return Shape{reflect.TypeFor[[]stepEnd]()}
-	case IsInternal(o.Name):
-		return Shape{reflect.TypeFor[stepEnd]()}
-	}
-	return Shape{o.input}
-}
-
-// Output returns the shape of the operation's result.
-func (o *Operation) Output() Shape { return Shape{o.output} }
-
-// Input returns the shape of the effect's arguments.
-func (x Executor) Input() Shape { return Shape{x.input} }
-
-// Output returns the shape of the effect's result.
-func (x Executor) Output() Shape { return Shape{x.output} }
 
 // MarshalsItself reports whether the type has methods that decide about its JSON.
 func (s Shape) MarshalsItself() bool { return s.layout().marshalsItself }
@@ -175,7 +126,7 @@ func (s Shape) layout() *layout {
 	if known, ok := layouts.Load(s.Type); ok {
 		return known.(*layout)
 	}
-	l := &layout{hasHidden: containsHidden(s.Type, map[reflect.Type]bool{}), marshalsItself: marshalsItself(s.Type)}
+	l := &layout{hasHidden: containsHidden(s.Type, map[reflect.Type]bool{}), marshalsItself: MarshalsItself(s.Type)}
 	if s.Type.Kind() == reflect.Struct {
 		l.addFields(s.Type, nil, false)
 	}

@@ -1,9 +1,10 @@
-package actors_test
+package document_test
 
 import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 var seeds = []string{
@@ -25,7 +27,7 @@ func FuzzCheckDocument(f *testing.F) {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, doc []byte) {
-		err := actors.CheckDocument("document", doc, 1<<20)
+		err := document.Check("document", doc, 1<<20)
 		if want := decodable(doc); (err == nil) != want {
 			t.Fatalf("%q: CheckDocument says %v, encoding/json's tokens say kept: %v", doc, err, want)
 		}
@@ -33,10 +35,10 @@ func FuzzCheckDocument(f *testing.F) {
 			return
 		}
 		var v any
-		if err := actors.DecodeDocument("document", doc, &v); err != nil {
+		if err := document.Decode("document", doc, &v); err != nil {
 			t.Fatalf("%q was accepted but does not decode: %v", doc, err)
 		}
-		if _, err := actors.EncodeDocument("document", v, 8<<20); err != nil {
+		if _, err := document.Encode("document", v, 8<<20); err != nil {
 			t.Fatalf("%q was accepted but its value is refused: %v", doc, err)
 		}
 	})
@@ -69,7 +71,7 @@ func decodable(doc []byte) bool {
 			default:
 				open = open[:len(open)-1]
 			}
-			if len(open) > actors.MaxDepth {
+			if len(open) > document.MaxDepth {
 				return false
 			}
 		case string:
@@ -125,12 +127,12 @@ func FuzzCheckID(f *testing.F) {
 			t.Fatalf("%q: %v, legal: %v", id, err, legal)
 		}
 		if err == nil { // what is legal survives a document unchanged
-			doc, err := actors.EncodeDocument("id", id, 1<<12)
+			doc, err := document.Encode("id", id, 1<<12)
 			if err != nil {
 				t.Fatalf("%q is a legal id but no document: %v", id, err)
 			}
 			var back string
-			if err := actors.DecodeDocument("id", doc, &back); err != nil || back != id {
+			if err := document.Decode("id", doc, &back); err != nil || back != id {
 				t.Fatalf("%q came back as %q, %v", id, back, err)
 			}
 		} else if invalid, ok := errors.AsType[*actors.InvalidID](err); !ok || invalid.Bytes != len(id) {
@@ -145,25 +147,65 @@ func FuzzCanonical(f *testing.F) {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, doc []byte) {
-		out, err := actors.Canonical(doc)
+		out, err := document.Canonical(doc)
 		if (err == nil) != json.Valid(doc) {
 			t.Fatalf("%q: %v, but valid JSON: %v", doc, err, json.Valid(doc))
 		}
 		if err != nil {
 			return
 		}
-		if again, err := actors.Canonical(out); err != nil || !bytes.Equal(again, out) {
+		if again, err := document.Canonical(out); err != nil || !bytes.Equal(again, out) {
 			t.Fatalf("%q becomes %q and then %q, %v", doc, out, again, err)
 		}
 		var spaced bytes.Buffer
 		if err := json.Indent(&spaced, doc, " ", "\t"); err != nil {
 			t.Fatal(err)
 		}
-		if other, err := actors.Canonical(spaced.Bytes()); err != nil || !bytes.Equal(other, out) {
+		if other, err := document.Canonical(spaced.Bytes()); err != nil || !bytes.Equal(other, out) {
 			t.Fatalf("%q with other white space becomes %q, %v; want %q", doc, other, err, out)
 		}
-		if actors.CheckDocument("document", doc, 1<<20) == nil && actors.CheckDocument("document", out, 8<<20) != nil {
+		if document.Check("document", doc, 1<<20) == nil && document.Check("document", out, 8<<20) != nil {
 			t.Fatalf("%q is kept, its canonical form %q is not", doc, out)
+		}
+	})
+}
+
+// FuzzAddMissing compares what is added to a document with what encoding/json finds in it.
+func FuzzAddMissing(f *testing.F) {
+	for _, s := range seeds {
+		f.Add([]byte(s), []byte(`{"a":2,"b":[1,{"c":"}"}],"A\"":3}`))
+	}
+	f.Add([]byte(`{"\\":{"a":1},"\\\"":[],"b" :1 }`), []byte(`{"b":2,"\\":3,"c":4}`))
+	f.Fuzz(func(t *testing.T, doc, more []byte) {
+		got := document.AddMissing(doc, more) // must not panic, whatever the documents are
+		if document.Check("document", doc, 1<<20) != nil || document.Check("document", more, 1<<20) != nil {
+			return
+		}
+		if err := document.Check("document", got, 2<<20); err != nil {
+			t.Fatalf("%q and %q become %q: %v", doc, more, got, err)
+		}
+		want, add, have := map[string]json.RawMessage{}, map[string]json.RawMessage{}, map[string]json.RawMessage{}
+		if json.Unmarshal(doc, &want) != nil || want == nil || json.Unmarshal(more, &add) != nil {
+			if !bytes.Equal(got, doc) {
+				t.Fatalf("%q and %q become %q, want no change", doc, more, got)
+			}
+			return
+		}
+		keys := make([]string, 0, len(want))
+		for key := range want {
+			keys = append(keys, key)
+		}
+	next:
+		for key, value := range add {
+			for _, other := range keys {
+				if strings.EqualFold(key, other) {
+					continue next
+				}
+			}
+			want[key] = value
+		}
+		if err := json.Unmarshal(got, &have); err != nil || fmt.Sprint(have) != fmt.Sprint(want) {
+			t.Fatalf("%q and %q become %q, want %s", doc, more, got, want)
 		}
 	})
 }

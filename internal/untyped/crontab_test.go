@@ -1,4 +1,4 @@
-package actors
+package untyped
 
 import (
 	"errors"
@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	actorerrors "github.com/lockstep-go/lockstep/internal/actorerrors"
 )
 
 func zone(t *testing.T, name string) *time.Location {
@@ -44,7 +46,7 @@ func TestCronStoresNamesAndNicknamesAsNumbers(t *testing.T) {
 		"0-59/20 0-23 1-31 2 0-7/7": "0-59/20 0-23 1-31 2 0-7/7",
 	} {
 		when := Cron(expression, time.UTC)
-		if err := when.check(); err != nil || when.Calendar() != "UTC "+want {
+		if err := when.Check(); err != nil || when.Calendar() != "UTC "+want {
 			t.Errorf("%q is stored as %q (%v), want %q", expression, when.Calendar(), err, "UTC "+want)
 		}
 	}
@@ -71,8 +73,8 @@ func TestCronRefusesWhatItCannotFollow(t *testing.T) {
 		"*/90 * * * *":       "steps of 1 to 60",
 		"0 0 31 apr,jun */1": "no day",
 	} {
-		err := Cron(expression, time.UTC).check()
-		if _, ok := errors.AsType[*InvalidSchedule](err); !ok || !strings.Contains(err.Error(), want) {
+		err := Cron(expression, time.UTC).Check()
+		if _, ok := errors.AsType[*actorerrors.InvalidSchedule](err); !ok || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want an *InvalidSchedule with %s", expression, err, want)
 		}
 	}
@@ -105,7 +107,7 @@ func TestD43_StoredSchedulesHaveTheseOccurrences(t *testing.T) {
 			t.Fatal(err)
 		}
 		name, _, _ := strings.Cut(c.stored, " ")
-		if got := NextOccurrence(c.stored, after).In(zone(t, name)).Format(time.RFC3339); got != c.want {
+		if got := nextOccurrence(c.stored, after).In(zone(t, name)).Format(time.RFC3339); got != c.want {
 			t.Errorf("%s: %q after %s is %s, want %s", c.what, c.stored, c.after, got, c.want)
 		}
 	}

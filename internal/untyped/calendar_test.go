@@ -1,10 +1,12 @@
-package actors
+package untyped
 
 import (
 	"errors"
 	"strings"
 	"testing"
 	"time"
+
+	actorerrors "github.com/lockstep-go/lockstep/internal/actorerrors"
 )
 
 // occurrences returns those of a schedule between two instants, in local time.
@@ -92,12 +94,9 @@ func TestInvalidSchedulesNameTheMistake(t *testing.T) {
 		{Cron("* * * JANUARY *", time.UTC), "month"},
 		{Cron("0 0 30 2 *", time.UTC), "no day"},
 	} {
-		err := c.when.check()
-		if invalid, ok := errors.AsType[*InvalidSchedule](err); !ok || !strings.Contains(invalid.Error(), c.want) {
+		err := c.when.Check()
+		if invalid, ok := errors.AsType[*actorerrors.InvalidSchedule](err); !ok || !strings.Contains(invalid.Error(), c.want) {
 			t.Errorf("%q: got %v, want an *InvalidSchedule with %s", c.when.calendar, err, c.want)
-		}
-		if !IsPermanent(err) {
-			t.Errorf("%q: a turn that schedules it is retried", c.when.calendar)
 		}
 	}
 }

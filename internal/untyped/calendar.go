@@ -1,4 +1,4 @@
-package actors
+package untyped
 
 import (
 	"errors"
@@ -8,9 +8,11 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	actorerrors "github.com/lockstep-go/lockstep/internal/actorerrors"
 )
 
-// Daily is every day at a local time such as "09:00". See Cron.
+// Daily is actors.Daily.
 func Daily(at string, location *time.Location) When {
 	t, err := time.Parse("15:04", at)
 	if err != nil {
@@ -19,25 +21,7 @@ func Daily(at string, location *time.Location) When {
 	return Cron(fmt.Sprintf("%d %d * * *", t.Minute(), t.Hour()), location)
 }
 
-// Cron is every time that an expression of crontab(5) describes. Schedule repeats the reminder at each of these times, without Every. For
-// other calls, it is only the next of these times.
-//
-// An expression has five fields: minute, hour, day of the month, month and day of the week, which is 0 to 7 from Sunday to Sunday. Fields
-// are numbers, ranges (1-5), lists (1,15), steps (*/15) and *. Months and days of the week also have names of three letters, in any case
-// (JAN, mon-fri). @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually stand for whole expressions. There is no @reboot
-// and no random range (~).
-//
-// L as the day of the month is the month's last day in the location: "0 18 L * *", or "0 18 15,L * *" in a list. It takes no range or step.
-// Release 0.5 and earlier ones cannot read L, so use it only when no such process runs.
-//
-// If both day fields are restricted, one of them must match. * and */1 do not restrict a field. Unlike in crontab(5), other steps do:
-// "0 9 */2 * mon" is every odd day and every Monday.
-//
-// On days on which clocks change, a local time that is skipped becomes the first instant after the change, and one that is repeated
-// happens once, at the first. Schedules whose hour is * keep their interval.
-//
-// The location must have a name that every host knows, such as that of time.LoadLocation("Europe/Berlin") or time.UTC. A host that cannot
-// load it logs that and leaves the reminder due, until a host that can load it fires it. Import time/tzdata if hosts have no time zones.
+// Cron is actors.Cron.
 func Cron(expression string, location *time.Location) When {
 	if location == nil {
 		location = time.UTC
@@ -46,13 +30,6 @@ func Cron(expression string, location *time.Location) When {
 		expression = c.numeric
 	}
 	return When{calendar: location.String() + " " + expression}
-}
-
-// InvalidSchedule reports a Daily or Cron that cannot be scheduled.
-type InvalidSchedule struct{ Expression, Reason string }
-
-func (e *InvalidSchedule) Error() string {
-	return fmt.Sprintf("schedule %q: %s", e.Expression, e.Reason)
 }
 
 // invalidMark begins the calendar of a When that was made with a mistake. It keeps the mistake until the When is used.
@@ -65,8 +42,14 @@ func invalidCalendar(expression, reason string) string {
 // Calendar returns the stored form of a Daily or Cron, or "".
 func (w When) Calendar() string { return w.calendar }
 
+// WithCalendar returns w with the stored form of a Daily or Cron, which is not checked.
+func (w When) WithCalendar(stored string) When {
+	w.calendar = stored
+	return w
+}
+
 // ParseCalendar returns the Daily or Cron of a stored form, such as Reminder.Calendar. It returns an *InvalidSchedule if this build
-// cannot read it, if this host cannot load its location, or if no day matches it. It is for the runtime.
+// cannot read it, if this host cannot load its location, or if no day matches it.
 func ParseCalendar(stored string) (When, error) {
 	if err := checkCalendar(stored); err != nil {
 		return When{}, err
@@ -74,9 +57,9 @@ func ParseCalendar(stored string) (When, error) {
 	return When{calendar: stored}, nil
 }
 
-// NextOccurrence returns the first occurrence of a stored Daily or Cron after t. If it cannot be read, that is a day later. Use
-// ParseCalendar and When.From to get an error instead. It is for the runtime.
-func NextOccurrence(stored string, t time.Time) time.Time {
+// nextOccurrence returns the first occurrence of a stored Daily or Cron after t. If it cannot be read, that is a day later. Use
+// ParseCalendar and When.From to get an error instead.
+func nextOccurrence(stored string, t time.Time) time.Time {
 	c, err := parseCalendar(stored)
 	if err != nil {
 		return t.AddDate(0, 0, 1)
@@ -95,17 +78,17 @@ type calendar struct {
 func parseCalendar(text string) (*calendar, error) {
 	if invalid, ok := strings.CutPrefix(text, invalidMark); ok {
 		reason, expression, _ := strings.Cut(invalid, "\n")
-		return nil, &InvalidSchedule{expression, reason}
+		return nil, &actorerrors.InvalidSchedule{Expression: expression, Reason: reason}
 	}
 	name, expression, _ := strings.Cut(text, " ")
 	location := locationOf(name)
 	if location == nil {
-		return nil, &InvalidSchedule{text, fmt.Sprintf(
+		return nil, &actorerrors.InvalidSchedule{Expression: text, Reason: fmt.Sprintf(
 			"location %q cannot be loaded by its name: use time.LoadLocation, and import time/tzdata if hosts have no time zones", name)}
 	}
 	c, err := parseExpression(expression)
 	if err != nil {
-		return nil, &InvalidSchedule{text, err.Error()}
+		return nil, &actorerrors.InvalidSchedule{Expression: text, Reason: err.Error()}
 	}
 	c.location = location
 	return c, nil
@@ -115,10 +98,10 @@ func parseCalendar(text string) (*calendar, error) {
 func checkCalendar(text string) error {
 	c, err := parseCalendar(text)
 	if len(text) > MaxIDBytes {
-		return &InvalidSchedule{text, fmt.Sprintf("it has %d bytes, the limit is %d", len(text), MaxIDBytes)}
+		return &actorerrors.InvalidSchedule{Expression: text, Reason: fmt.Sprintf("it has %d bytes, the limit is %d", len(text), MaxIDBytes)}
 	}
 	if err == nil && c.next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
-		return &InvalidSchedule{text, "no day matches it"}
+		return &actorerrors.InvalidSchedule{Expression: text, Reason: "no day matches it"}
 	}
 	return err
 }

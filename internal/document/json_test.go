@@ -1,4 +1,4 @@
-package actors_test
+package document_test
 
 import (
 	"encoding/json"
@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 func TestCheckDocumentAcceptsOnlyStorableJSON(t *testing.T) {
@@ -45,7 +46,7 @@ func TestCheckDocumentAcceptsOnlyStorableJSON(t *testing.T) {
 		{"escaped replacement character", `"\ufffd"`, ""},
 		{"many keys", long(100, false), ""},
 		{"32 keys", long(31, false), ""},
-		{"deepest", strings.Repeat("[", actors.MaxDepth) + strings.Repeat("]", actors.MaxDepth), ""},
+		{"deepest", strings.Repeat("[", document.MaxDepth) + strings.Repeat("]", document.MaxDepth), ""},
 		{"empty", ``, "not valid JSON"},
 		{"two values", `1 2`, "not valid JSON"},
 		{"NaN", `NaN`, "not valid JSON"},
@@ -58,7 +59,7 @@ func TestCheckDocumentAcceptsOnlyStorableJSON(t *testing.T) {
 		{"duplicate key inside an array", `[[{"a":1,"a":1}]]`, "twice"},
 		{"duplicate empty key", `{"":1,"":2}`, "twice"},
 		{"duplicate among many", long(100, true), "twice"},
-		{"too deep", strings.Repeat("[", actors.MaxDepth+1) + strings.Repeat("]", actors.MaxDepth+1), "deeper than 100"},
+		{"too deep", strings.Repeat("[", document.MaxDepth+1) + strings.Repeat("]", document.MaxDepth+1), "deeper than 100"},
 		{"too deep, mixed", strings.Repeat(`{"a":[`, 51) + strings.Repeat("]}", 51), "deeper than 100"},
 		{"U+0000", `"a\u0000b"`, "U+0000"},
 		{"U+0000 in a key", `{"a\u0000":1}`, "U+0000"},
@@ -73,7 +74,7 @@ func TestCheckDocumentAcceptsOnlyStorableJSON(t *testing.T) {
 		{"surrogate as UTF-8", "\"\xed\xa0\x80\"", "UTF-8"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			err := actors.CheckDocument("arguments", []byte(c.doc), 1<<20)
+			err := document.Check("arguments", []byte(c.doc), 1<<20)
 			if c.reason == "" {
 				if err != nil {
 					t.Errorf("refused: %v", err)
@@ -89,10 +90,10 @@ func TestCheckDocumentAcceptsOnlyStorableJSON(t *testing.T) {
 }
 
 func TestCheckDocumentNamesBothSizes(t *testing.T) {
-	if err := actors.CheckDocument("state", []byte(`"12345678"`), 10); err != nil {
+	if err := document.Check("state", []byte(`"12345678"`), 10); err != nil {
 		t.Errorf("a document of exactly the limit: %v", err)
 	}
-	err := actors.CheckDocument("state", []byte(`"123456789"`), 10)
+	err := document.Check("state", []byte(`"123456789"`), 10)
 	large, ok := errors.AsType[*actors.TooLarge](err)
 	if !ok || *large != (actors.TooLarge{What: "state", Bytes: 11, Limit: 10}) {
 		t.Errorf("got %v, want a *TooLarge of 11 bytes over 10", err)
@@ -152,7 +153,7 @@ func TestEncodeDocumentRefusesInvalidValues(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			answer := make(chan error, 1)
 			go func() {
-				_, err := actors.EncodeDocument("result", c.value, 1<<20)
+				_, err := document.Encode("result", c.value, 1<<20)
 				answer <- err
 			}()
 			select {
@@ -183,7 +184,7 @@ func TestEncodeDocumentKeepsText(t *testing.T) {
 		{struct{}{}, `{}`},
 		{uint64(math.MaxUint64), `18446744073709551615`},
 	} {
-		doc, err := actors.EncodeDocument("result", c.value, 1<<20)
+		doc, err := document.Encode("result", c.value, 1<<20)
 		if err != nil || string(doc) != c.want {
 			t.Errorf("%#v encodes as %s, %v; want %s", c.value, doc, err, c.want)
 		}
@@ -191,23 +192,23 @@ func TestEncodeDocumentKeepsText(t *testing.T) {
 }
 
 func TestEncodeDocumentBoundsTheResult(t *testing.T) {
-	doc, err := actors.EncodeDocument("result", "12345678", 10)
+	doc, err := document.Encode("result", "12345678", 10)
 	if err != nil || len(doc) != 10 {
 		t.Errorf("exactly the limit: %s, %v", doc, err)
 	}
-	if _, err := actors.EncodeDocument("result", "123456789", 10); !actors.IsPermanent(err) {
+	if _, err := document.Encode("result", "123456789", 10); !actors.IsPermanent(err) {
 		t.Errorf("one more: %v, want a permanent *TooLarge", err)
 	}
 }
 
 // Encoded documents come from a pool of buffers: none may change when the next is made.
 func TestEncodedDocumentsShareNoBuffer(t *testing.T) {
-	first, err := actors.EncodeDocument("result", "first", 100)
+	first, err := document.Encode("result", "first", 100)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for range 100 {
-		if _, err := actors.EncodeDocument("result", "other", 100); err != nil {
+		if _, err := document.Encode("result", "other", 100); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -224,18 +225,18 @@ func TestD05_LargeIntegersStayExact(t *testing.T) {
 		Any      any    `json:"any"`
 	}
 	in := numbers{math.MaxInt64, math.MaxUint64, uint64(9007199254740993)}
-	doc, err := actors.EncodeDocument("state", in, 1000)
+	doc, err := document.Encode("state", in, 1000)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var out numbers
-	if err := actors.DecodeDocument("state", doc, &out); err != nil {
+	if err := document.Decode("state", doc, &out); err != nil {
 		t.Fatal(err)
 	}
 	if want := (numbers{math.MaxInt64, math.MaxUint64, json.Number("9007199254740993")}); out != want {
 		t.Errorf("came back as %+v, want %+v", out, want)
 	}
-	again, err := actors.EncodeDocument("state", out, 1000)
+	again, err := document.Encode("state", out, 1000)
 	if err != nil || string(again) != string(doc) {
 		t.Errorf("encodes again as %s, %v; want %s", again, err, doc)
 	}
@@ -246,11 +247,11 @@ func TestDecodeStrictRefusesUnknownFields(t *testing.T) {
 		Qty int `json:"qty"`
 	}
 	var in input
-	if err := actors.DecodeDocument("arguments", []byte(`{"qty":1,"price":0}`), &in); err != nil || in.Qty != 1 {
+	if err := document.Decode("arguments", []byte(`{"qty":1,"price":0}`), &in); err != nil || in.Qty != 1 {
 		t.Errorf("a stored document of another build: %+v, %v", in, err)
 	}
 	for _, doc := range []string{`{"qty":1,"price":0}`, `{"qty":1}{"qty":2}`, `{"qty":"1"}`, `{"qty":1,"qty":2}`} {
-		err := actors.DecodeStrict("arguments", []byte(doc), &in, 100)
+		err := document.DecodeStrict("arguments", []byte(doc), &in, 100)
 		if _, ok := errors.AsType[*actors.InvalidDocument](err); !ok {
 			t.Errorf("%s: %v, want an *InvalidDocument", doc, err)
 		}
@@ -264,17 +265,17 @@ func (*panickyDecode) UnmarshalJSON([]byte) error { panic("cannot read") }
 func TestDecodingADocumentDoesNotAffectTheNextOne(t *testing.T) {
 	for _, before := range []string{`1`, `{"n":1} {"n":2}`, `{"n":`, `{"n":1} `, `]`, ``} {
 		var ignored any
-		actors.DecodeStrict("arguments", []byte(before), &ignored, 100)
-		actors.DecodeDocument("state", []byte(before), &ignored)
+		document.DecodeStrict("arguments", []byte(before), &ignored, 100)
+		document.Decode("state", []byte(before), &ignored)
 		var got struct{ N int }
-		if err := actors.DecodeDocument("state", []byte(`{"n":7,"unknown":true}`), &got); err != nil || got.N != 7 {
+		if err := document.Decode("state", []byte(`{"n":7,"unknown":true}`), &got); err != nil || got.N != 7 {
 			t.Errorf("after %q: got %d, %v; want 7", before, got.N, err)
 		}
 	}
 }
 
 func TestDecodePanicIsAnError(t *testing.T) {
-	err := actors.DecodeDocument("state", []byte(`{}`), &panickyDecode{})
+	err := document.Decode("state", []byte(`{}`), &panickyDecode{})
 	if _, ok := errors.AsType[*actors.InvalidDocument](err); !ok {
 		t.Errorf("got %v, want an *InvalidDocument", err)
 	}
@@ -304,7 +305,7 @@ func TestCanonicalFormIsEqualOnlyForEqualDocuments(t *testing.T) {
 		}
 	}
 	for _, doc := range []string{``, `{`, `1 2`, `{}]`} {
-		if out, err := actors.Canonical([]byte(doc)); err == nil {
+		if out, err := document.Canonical([]byte(doc)); err == nil {
 			t.Errorf("%q has the canonical form %s, want an error", doc, out)
 		}
 	}
@@ -312,7 +313,7 @@ func TestCanonicalFormIsEqualOnlyForEqualDocuments(t *testing.T) {
 
 func canonical(t *testing.T, doc string) string {
 	t.Helper()
-	out, err := actors.Canonical([]byte(doc))
+	out, err := document.Canonical([]byte(doc))
 	if err != nil {
 		t.Fatalf("%s: %v", doc, err)
 	}
@@ -328,7 +329,7 @@ func TestDecodingErrorsHaveNoValues(t *testing.T) {
 			Cents int8      `json:"cents"`
 			At    time.Time `json:"at"`
 		}
-		err := actors.DecodeDocument("state", []byte(doc), &into)
+		err := document.Decode("state", []byte(doc), &into)
 		if err == nil || strings.Contains(err.Error(), "31337") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q without the value", doc, err, want)
 		}
@@ -363,10 +364,10 @@ func TestLaterDocumentsDoNotOverwriteWhatAnUnmarshalerKept(t *testing.T) {
 		{`{"Values":{"a":["mine"]}}`, &nested, func() []byte { return nested.Values["a"][0].text }},
 		{`{"mine":1}`, &keys, func() []byte { return *slices.Collect(maps.Keys(keys))[0].text }},
 	} {
-		if err := actors.DecodeDocument("state", []byte(c.doc), c.into); err != nil {
+		if err := document.Decode("state", []byte(c.doc), c.into); err != nil {
 			t.Fatal(err)
 		}
-		if err := actors.DecodeDocument("state", []byte(`["the document of another actor"]`), new(any)); err != nil {
+		if err := document.Decode("state", []byte(`["the document of another actor"]`), new(any)); err != nil {
 			t.Fatal(err)
 		}
 		if got := string(c.kept()); !strings.Contains(got, "mine") {
@@ -407,7 +408,7 @@ func TestEncodeDocumentDistinguishesEscapedReplacementFromInvalidUTF8(t *testing
 		{"MarshalText of a key", map[*textBytes]int{{"\xff"}: 1}, false},
 		{"string through MarshalJSON", delegatingJSON{"\xff"}, false},
 	} {
-		doc, err := actors.EncodeDocument("state", []any{raw, c.value}, 1<<20)
+		doc, err := document.Encode("state", []any{raw, c.value}, 1<<20)
 		if c.valid && !strings.HasPrefix(string(doc), `["\ufffd",`) {
 			t.Errorf("%s: got %s, %v, want the escape unchanged", c.name, doc, err)
 		}

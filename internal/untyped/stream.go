@@ -1,9 +1,8 @@
-// Package progress connects actors.ReportType.Report with the attempt at an effect that the runtime performs.
-package progress
+package untyped
 
 import "context"
 
-// Stream takes the items of one attempt to its actor. It is safe for concurrent use.
+// Stream takes the items that one attempt at an effect reports to its actor. It is safe for concurrent use.
 type Stream interface {
 	// Effect returns the name of the effect.
 	Effect() string
@@ -15,13 +14,15 @@ type Stream interface {
 	Stopped() <-chan struct{}
 }
 
-type key struct{}
+type streamKey struct{}
 
-// With returns the context for an executor that reports to s.
-func With(ctx context.Context, s Stream) context.Context { return context.WithValue(ctx, key{}, s) }
+// WithStream returns the context for an executor that reports to s.
+func WithStream(ctx context.Context, s Stream) context.Context {
+	return context.WithValue(ctx, streamKey{}, s)
+}
 
-// Of returns the stream of an executor's context, or nil.
-func Of(ctx context.Context) Stream {
-	s, _ := ctx.Value(key{}).(Stream)
+// StreamOf returns the stream of an executor's context, or nil.
+func StreamOf(ctx context.Context) Stream {
+	s, _ := ctx.Value(streamKey{}).(Stream)
 	return s
 }

@@ -1,21 +1,29 @@
-package actors
+// Package untyped has actor types, calls and turns without their type parameters. Package actors builds these values for an application, and
+// the runtime, the stores, the hub and the views work with them. Start with [Definition], [Call] and [Execution].
+package untyped
 
 import (
 	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
-	"strings"
 
+	actorerrors "github.com/lockstep-go/lockstep/internal/actorerrors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Definition is an actor type without its type parameter: what an engine and the views need of it. Applications use
-// Type. It is read-only once a runtime has opened with it. It is for the runtime.
+// actors.Type. It is read-only once a runtime has opened with it.
 type Definition struct {
 	Name      string
 	LiveQuery *LiveQuery     // nil for a type of actors
 	Job       *JobDefinition // nil unless the actors are jobs
+
+	// Replay brings a run back into memory. The state is the committed one of its actor, and stays as it is. x has what is the same for all turns.
+	// The error is an *actors.IncompatibleRun if another build has to continue the run. diverged reports that the function did something else than
+	// in a turn of the same build.
+	Replay func(x Execution, state any, history []HistoryTurn) (run ActiveRun, diverged bool, err error)
 
 	stateType   reflect.Type
 	aliased     bool // state holds maps, slices or pointers, so a reader could change it
@@ -26,27 +34,37 @@ type Definition struct {
 	observables []*Projection
 	effects     map[string]*EffectDefinition
 	actions     map[string]*CommitActionDefinition
-	workflows   map[string]*WorkflowDefinition
-	steps       map[int]MigrationStep
-	activate    func(any, *Activation) error
+	workflows   map[string]Workflow
+	steps       map[int]migrationStep
+	activate    func(state any, id string, revision int64) error
 	deactivate  func(any)
 	perViewer   bool
 	problems    []error
 }
 
-// Operation is a message or a query without its type parameters. It is for the runtime.
+// Operation is a message or a query without its type parameters.
 type Operation struct {
 	Name     string
 	ReadOnly bool
 	IsReport bool // only the attempt at an effect can send it: see Reports
 
-	input   reflect.Type
-	output  reflect.Type
-	decode  func(json.RawMessage) (any, error)
-	perform func(state any, x *Execution, in any) (any, error)
+	// Decode and Perform call these.
+	Decoder func(json.RawMessage) (any, error)
+	Handler func(state any, x *Execution, in any) (any, error)
+
+	input, output reflect.Type
 }
 
-// Projection is an observable without its type parameters. It is for the runtime.
+// NewOperation returns an operation without a handler.
+//
+//go:noinline
+func NewOperation(name string, input, output reflect.Type) *Operation {
+	return &Operation{Name: name, input: input, output: output, Decoder: func(doc json.RawMessage) (any, error) {
+		return document.DecodeAs(input, "arguments", doc)
+	}}
+}
+
+// Projection is an observable without its type parameters.
 type Projection struct {
 	Name   string
 	Shared bool // its value may be stored and sent to every subscriber
@@ -54,19 +72,12 @@ type Projection struct {
 	value func(state any) any
 }
 
-// MigrationStep turns a state of one version into one of the next.
-type MigrationStep func(state json.RawMessage) (json.RawMessage, error)
-
-// AnyType is a Type of any state.
-type AnyType interface{ Definition() *Definition }
+// migrationStep is actors.MigrationStep.
+type migrationStep = func(state json.RawMessage) (json.RawMessage, error)
 
 // errorf is fmt.Errorf with the type's name as a prefix. The name is not validated yet and may contain a percent sign.
 func (d *Definition) errorf(format string, args ...any) error {
 	return fmt.Errorf("%s: "+format, append([]any{d.Name}, args...)...)
-}
-
-func (d *Definition) problem(format string, args ...any) {
-	d.problems = append(d.problems, d.errorf(format, args...))
 }
 
 // Check returns every mistake made while the type was defined, joined; an engine calls it when it opens.
@@ -80,12 +91,12 @@ func (d *Definition) Check() error {
 		report("its state has no exported fields, so nothing of it would be stored")
 	}
 	for _, op := range d.operations {
-		if op.perform == nil {
+		if op.Handler == nil {
 			report("message %q has no handler: call Handle in init", op.Name)
 		}
 	}
 	for name, w := range d.workflows {
-		if len(w.versions) == 0 {
+		if !w.HasFunction() {
 			report("workflow %q has no function: call Handle in init", name)
 		}
 	}
@@ -102,7 +113,7 @@ func (d *Definition) Check() error {
 
 // keepsNothing reports whether typ has fields, but none that JSON contains.
 func keepsNothing(typ reflect.Type) bool {
-	if typ.Kind() != reflect.Struct || typ.NumField() == 0 || marshalsItself(typ) {
+	if typ.Kind() != reflect.Struct || typ.NumField() == 0 || document.MarshalsItself(typ) {
 		return false
 	}
 	for field := range typ.Fields() {
@@ -121,12 +132,12 @@ func (d *Definition) checkFresh() (err error) {
 		}
 	}()
 	fresh := d.fresh()
-	doc, err := EncodeDocument("fresh state", fresh, freshBytes)
+	doc, err := document.Encode("fresh state", fresh, freshBytes)
 	if err != nil {
 		return fmt.Errorf("%s: %w", d.Name, err)
 	}
 	again := reflect.New(d.stateType).Interface()
-	if err := DecodeDocument("fresh state", doc, again); err != nil {
+	if err := document.Decode("fresh state", doc, again); err != nil {
 		return fmt.Errorf("%s: %w", d.Name, err)
 	}
 	if !reflect.DeepEqual(fresh, again) {
@@ -156,6 +167,9 @@ func (d *Definition) Effects() map[string]*EffectDefinition { return d.effects }
 // CommitActions are the commit actions that the type can stage.
 func (d *Definition) CommitActions() map[string]*CommitActionDefinition { return d.actions }
 
+// Workflow finds a workflow by name, or nil.
+func (d *Definition) Workflow(name string) Workflow { return d.workflows[name] }
+
 // HasWorkflows reports whether actors of the type can run workflows.
 func (d *Definition) HasWorkflows() bool { return len(d.workflows) > 0 }
 
@@ -172,7 +186,7 @@ func (d *Definition) Aliased() bool { return d.aliased }
 // Load turns a stored state into a value (*S): what Upgrade makes of it, decoded into a zero value. A nil stored is the
 // fresh state.
 func (d *Definition) Load(version int, stored json.RawMessage) (state any, err error) {
-	defer catch(&err)
+	defer usererror.Catch(&err)
 	doc, err := d.Upgrade(version, stored)
 	if err != nil {
 		return nil, err
@@ -181,7 +195,7 @@ func (d *Definition) Load(version int, stored json.RawMessage) (state any, err e
 		return d.fresh(), nil
 	}
 	state = reflect.New(d.stateType).Interface()
-	if err := DecodeDocument("state", doc, state); err != nil {
+	if err := document.Decode("state", doc, state); err != nil {
 		return nil, fmt.Errorf("%s: %w", d.Name, err)
 	}
 	return state, nil
@@ -191,7 +205,7 @@ func (d *Definition) Load(version int, stored json.RawMessage) (state any, err e
 func (d *Definition) migrate(version int, doc json.RawMessage) (json.RawMessage, error) {
 	known := d.StateVersion()
 	if version > known {
-		return nil, &StateTooNew{d.Name, version, known}
+		return nil, &actorerrors.StateTooNew{Type: d.Name, Stored: version, Known: known}
 	}
 	for v := version; v < known; v++ {
 		step := d.steps[v]
@@ -202,26 +216,20 @@ func (d *Definition) migrate(version int, doc json.RawMessage) (json.RawMessage,
 		if doc, err = step(doc); err != nil {
 			return nil, fmt.Errorf("%s: migrate state from version %d: %w", d.Name, v, err)
 		}
-		if err := CheckDocument("migrated state", doc, 64<<20); err != nil {
+		if err := document.Check("migrated state", doc, 64<<20); err != nil {
 			return nil, fmt.Errorf("%s: migrate state from version %d: %w", d.Name, v, err)
 		}
 	}
 	return doc, nil
 }
 
-// Activation describes the actor to an OnActivate hook.
-type Activation struct {
-	ID       string
-	Revision int64
-}
-
 // Activate runs the activation hook, if any.
-func (d *Definition) Activate(state any, a *Activation) (err error) {
+func (d *Definition) Activate(state any, id string, revision int64) (err error) {
 	if d.activate == nil {
 		return nil
 	}
-	defer catch(&err)
-	return d.activate(state, a)
+	defer usererror.Catch(&err)
+	return d.activate(state, id, revision)
 }
 
 // Deactivates reports whether there is a deactivation hook.
@@ -232,88 +240,41 @@ func (d *Definition) Deactivate(state any) (err error) {
 	if d.deactivate == nil {
 		return nil
 	}
-	defer catch(&err)
+	defer usererror.Catch(&err)
 	d.deactivate(state)
 	return nil
 }
 
 // Decode reads an operation's stored arguments.
 func (o *Operation) Decode(arguments json.RawMessage) (in any, err error) {
-	defer catch(&err)
-	return o.decode(arguments)
+	defer usererror.Catch(&err)
+	return o.Decoder(arguments)
 }
 
 // Perform runs the operation's handler, and then the actor's run as far as it can go. A panic is returned as *Panicked. A runtime.Goexit in the
 // handler ends the goroutine of the caller.
 func (o *Operation) Perform(state any, x *Execution, in any) (out any, err error) {
-	defer catch(&err)
+	defer usererror.Catch(&err)
 	if o.ReadOnly {
-		return o.perform(state, x, in)
+		return o.Handler(state, x, in)
 	}
 	if x.Run != nil {
-		r := x.Run.run
-		r.isKnown = r.isKnown && IsInternal(o.Name)
-		r.beginTurn(x)
+		x.Run.BeginTurn(x, o.Name)
 	}
-	if out, err = o.perform(state, x, in); err != nil {
-		return out, withSentNames(in, err)
+	if out, err = o.Handler(state, x, in); err != nil {
+		return out, err
 	}
 	if x.err != nil || x.Run == nil {
 		return out, nil
 	}
 	x.HandlerActions = len(x.Actions)
-	return out, x.Run.run.endTurn()
-}
-
-// runIsolated runs work on its own goroutine, so that a runtime.Goexit in application code cannot end the caller's.
-func runIsolated(work func() (any, error)) (out any, err error) {
-	done := make(chan struct{})
-	finished := false
-	go func() {
-		defer close(done)
-		defer func() {
-			if p := recover(); p != nil {
-				err = NewPanicked(p)
-			} else if !finished {
-				err = NewPanicked(nil)
-			}
-		}()
-		out, err = work()
-		err = usererror.Checked(err)
-		finished = true
-	}()
-	<-done
-	return out, err
+	return out, x.Run.EndTurn()
 }
 
 // Value computes the observable for a state (*S).
 func (p *Projection) Value(state any) (v any, err error) {
-	defer catch(&err)
+	defer usererror.Catch(&err)
 	return p.value(state), nil
-}
-
-// catch turns a panic into an error, and replaces an error that cannot be examined.
-func catch(err *error) {
-	if p := recover(); p != nil {
-		*err = NewPanicked(p)
-	}
-	*err = usererror.Checked(*err)
-}
-
-// CleanText makes any text storable everywhere: valid UTF-8, no control characters but newline and tab, at most limit
-// bytes. It is for the runtime.
-func CleanText(s string, limit int) string {
-	s = strings.ToValidUTF8(s, "\uFFFD")
-	s = strings.Map(func(r rune) rune {
-		if r < ' ' && r != '\n' && r != '\t' || r == 0x7f {
-			return '\uFFFD'
-		}
-		return r
-	}, s)
-	if len(s) > limit {
-		s = strings.ToValidUTF8(s[:limit], "")
-	}
-	return s
 }
 
 // aliases reports whether values of t can share memory with a copy of themselves.

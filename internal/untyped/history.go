@@ -1,4 +1,4 @@
-package actors
+package untyped
 
 import (
 	"encoding/json"
@@ -6,12 +6,14 @@ import (
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
-// entry is what a turn adds to the history of its run. The message of the turn is stored beside it.
-type entry struct {
+// Entry is what a turn adds to the history of its run. The message of the turn is stored beside it.
+type Entry struct {
 	Version  int             `json:"version"`            // of the workflow
-	Part     *part           `json:"part,omitempty"`     // in the first entry after ContinueAsNew
+	Part     *Part           `json:"part,omitempty"`     // in the first entry after ContinueAsNew
 	Caller   json.RawMessage `json:"caller,omitempty"`   // that waits for the end of the run, in the first entry
 	Priority Priority        `json:"priority,omitempty"` // of the run, in the first entry
 	Build    string          `json:"build,omitempty"`
@@ -28,7 +30,7 @@ type entry struct {
 	// What the function did:
 	Steps  map[string]string `json:"steps,omitempty"`  // that began: path and hash of the arguments, or "" for a timer
 	Passed []string          `json:"passed,omitempty"` // waits for a condition or a time that have ended
-	Waits  []string          `json:"waits,omitempty"`  // what the run waits for now, at most maxWaits of it
+	Waits  []string          `json:"waits,omitempty"`  // what the run waits for now, at most MaxWaits of it
 	After  string            `json:"after"`            // a hash of the state afterwards
 
 	// For operators:
@@ -36,10 +38,10 @@ type entry struct {
 	Compensating  bool `json:"compensating,omitempty"`  // these functions have begun
 }
 
-// maxWaits limits what an entry names, so that a run with a thousand steps in progress does not store a thousand names in each of a thousand turns.
-const maxWaits = 20
+// MaxWaits limits what an entry names, so that a run with a thousand steps in progress does not store a thousand names in each of a thousand turns.
+const MaxWaits = 20
 
-// HistoryTurn is a stored turn of a run: its message, and the entry that it added to the history. It is for the runtime.
+// HistoryTurn is a stored turn of a run: its message, and the entry that it added to the history.
 type HistoryTurn struct {
 	MessageID string
 	Sequence  int64
@@ -48,7 +50,7 @@ type HistoryTurn struct {
 	Entry     json.RawMessage
 }
 
-// RecordedTurn is what operators see of a turn in a history. It is for the runtime.
+// RecordedTurn is what operators see of a turn in a history.
 type RecordedTurn struct {
 	At      time.Time
 	Version int      // of the workflow
@@ -59,16 +61,16 @@ type RecordedTurn struct {
 	Compensating  bool // these functions have begun
 }
 
-// DescribeEntry reads what a turn has added to the history of its run. It is for the runtime.
+// DescribeEntry reads what a turn has added to the history of its run.
 func DescribeEntry(doc json.RawMessage) (RecordedTurn, error) {
-	var e entry
-	err := DecodeDocument("history of a run", doc, &e)
+	var e Entry
+	err := document.Decode("history of a run", doc, &e)
 	return RecordedTurn{
 		At: time.UnixMicro(e.Now).UTC(), Version: e.Version, Waits: e.Waits, Build: e.Build, Compensations: e.Compensations, Compensating: e.Compensating,
 	}, err
 }
 
-// RecordedStep is what operators see of a step, or of a condition that the run has waited for. It is for the runtime.
+// RecordedStep is what operators see of a step, or of a condition that the run has waited for.
 type RecordedStep struct {
 	ID          string // that of the effect, if it is one
 	Path        string
@@ -89,22 +91,34 @@ type RecordedStep struct {
 // stepPath matches the path of an effect, such as parallel[3]/charge#2, and of a call, such as "hold stock/kettle".
 var stepPath = regexp.MustCompile(`^(?:parallel(?:#\d+)?\[\d+\]/)*(\w*)(?: (\w+)/)?`)
 
+// Callee is an effect, or an operation of all actors of a type.
+type Callee struct{ Name, ActorType string }
+
+// CalleeOf returns what the step with this path calls.
+func CalleeOf(path string) Callee {
+	match := stepPath.FindStringSubmatch(path)
+	return Callee{match[1], match[2]}
+}
+
+// ScopeOf returns the part of a path that says where in Parallel its step is.
+func ScopeOf(path string) string { return path[:stepPath.FindStringSubmatchIndex(path)[2]] }
+
 // Target returns the name of the step's effect, or the operation that it calls and the type of that actor.
 func (s *RecordedStep) Target() (name, actorType string) {
-	called := calleeOf(s.Path)
-	return called.name, called.actorType
+	called := CalleeOf(s.Path)
+	return called.Name, called.ActorType
 }
 
 // DescribeSteps reads the steps of a run from its history, in the order in which they began. It executes nothing. If the beginning of the history was deleted,
-// the steps that have ended there are missing. It is for the runtime.
+// the steps that have ended there are missing.
 func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 	list := []*RecordedStep{}
 	paths, ids := map[string]*RecordedStep{}, map[string]*RecordedStep{}
-	var part *part
+	var part *Part
 	var waits []string
 	for n, h := range history {
-		var e entry
-		if err := DecodeDocument("history of a run", h.Entry, &e); err != nil {
+		var e Entry
+		if err := document.Decode("history of a run", h.Entry, &e); err != nil {
 			return nil, err
 		}
 		if n == 0 {
@@ -122,7 +136,7 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 				}
 			}
 		}
-		if len(e.Waits) < maxWaits { // otherwise it does not name everything
+		if len(e.Waits) < MaxWaits { // otherwise it does not name everything
 			for _, path := range waits { // a timeout that is not needed any more has no message
 				if s := paths[path]; s.EndedAt.IsZero() && !slices.Contains(e.Waits, path) {
 					s.EndedAt = now
@@ -133,7 +147,7 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 		waits = append(waits, e.Waits...)
 		for _, path := range append(slices.Sorted(maps.Keys(e.Steps)), e.Waits...) {
 			if paths[path] == nil {
-				s := &RecordedStep{ID: stepID(run, part, path), Path: path, StartedAt: now, Compensates: e.Compensating}
+				s := &RecordedStep{ID: StepID(run, part, path), Path: path, StartedAt: now, Compensates: e.Compensating}
 				list, paths[path], ids[s.ID] = append(list, s), s, s
 			}
 		}
@@ -143,7 +157,7 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 
 // recordedEnd is the end of a step, with the fields that only operators need.
 type recordedEnd struct {
-	outcome
+	Outcome
 	Args     json.RawMessage `json:"args"`
 	Attempts int             `json:"attempts"`
 }
@@ -152,9 +166,9 @@ type recordedEnd struct {
 func decodeEnds(h HistoryTurn) ([]recordedEnd, error) {
 	ends := make([]recordedEnd, 1)
 	var into any = &ends[0]
-	if h.Operation == opResults {
+	if h.Operation == OpResults {
 		into = &ends
 	}
-	err := DecodeDocument("end of a step", h.Arguments, into)
+	err := document.Decode("end of a step", h.Arguments, into)
 	return ends, err
 }
