@@ -19,9 +19,7 @@ import (
 var programMark = regexp.MustCompile(`(?m)^<!-- program(?: from=(\S+))?(?: equals=(\S+))? -->$`)
 
 // starterPages change the starter. The tests of cmd/lockstep follow them, and run the result.
-var starterPages = []string{
-	"docs/guide/tailwind.md", "docs/reference/starter.md", "docs/reference/upgrading.md", "docs/reference/upgrading-older.md",
-}
+var starterPages = []string{"docs/guide/tailwind.md", "docs/reference/starter.md"}
 
 // generatorPages show and change generated code, which the repository does not have. The tests of cmd/lockstep check their excerpts too.
 var generatorPages = []string{

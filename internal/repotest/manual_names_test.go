@@ -33,9 +33,7 @@ func TestManualNamesOnlyWhatExists(t *testing.T) {
 			declared[path.Base(folder)] = append(declared[path.Base(folder)], declarationsIn(t, text)...)
 		}
 	}
-	pages := manualPages(t)
-	delete(pages, "docs/reference/upgrading-older.md") // it names what 0.1 had
-	for page, text := range pages {
+	for page, text := range manualPages(t) {
 		for _, code := range inlineCode.FindAllString(codeInPage.ReplaceAllString(text, ""), -1) {
 			for _, name := range qualifiedName.FindAllStringSubmatch(code, -1) {
 				if names, isOurs := declared[name[1]]; isOurs && !slices.Contains(names, name[2]) {
