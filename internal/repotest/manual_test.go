@@ -26,7 +26,7 @@ func textsOf(t *testing.T, endings ...string) map[string]string {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && slices.Contains([]string{"node_modules", ".git", ".vitepress", "dist", "frozen"}, d.Name()):
+		case d.IsDir() && slices.Contains([]string{"node_modules", ".git", ".vitepress", "dist"}, d.Name()):
 			return filepath.SkipDir
 		case !d.IsDir() && slices.Contains(endings, filepath.Ext(path)):
 			text, err := os.ReadFile(path)
@@ -93,6 +93,21 @@ func TestContentsListEachPage(t *testing.T) {
 		if strings.HasPrefix(path, "docs/") && !listed[path] {
 			t.Errorf("no README.md in docs has a row for %s", path)
 		}
+	}
+}
+
+// manualWords is the size of the manual after its last cut. Lower it after the next one.
+const manualWords = 190_000
+
+func TestManualHasNotGrownByATenth(t *testing.T) {
+	t.Chdir(mainFolder)
+	words := 0
+	for _, page := range manualPages(t) {
+		words += len(strings.Fields(page))
+	}
+	t.Logf("the manual has %d words", words)
+	if limit := manualWords + manualWords/10; words > limit {
+		t.Errorf("the manual has more than %d words: cut what another page or a doc comment says, and what needs no action by the reader", limit)
 	}
 }
 
