@@ -92,7 +92,7 @@ func (app *application) extend(request request) (extension, error) {
 	}
 	script, err := m.names.avoidTakenNames(e.migrationOf(e.fields, m.tables))
 	subject := "add_" + e.fields[0].Name + name(textIf(len(e.fields) > 1, "_and_more")) + "_to_" + e.Many
-	e.migration = file{m.nextFile(subject, app.appliesLate), script}
+	e.migration = file{m.nextFile(subject), script}
 	return e, err
 }
 

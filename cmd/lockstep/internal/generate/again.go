@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// A resource whose code was deleted can be generated again on its table, as when it moves into a folder. Its users then get rights to the
+// A resource whose code was deleted can be generated again on its table. Its users then get rights to the
 // stored rows. So the table must come from this command, and the new code must fit it as it is.
 
 // withAddedOf returns the request with those of its fields as added ones that an earlier definition has added. Their columns allow more.
@@ -77,7 +77,7 @@ func (r *resource) notesOnStored(m migrations) []string {
 		notes = append(notes, "The new code neither shows nor changes: "+strings.Join(unused, ", "))
 	}
 	if lines := r.missingIndexes(m.names); len(lines) > 0 {
-		notes = append(notes, "Its lists sort and filter many rows quickly only with these indexes. Add them in "+m.nextFile(r.Many+"_indexes", true)+":",
+		notes = append(notes, "Its lists sort and filter many rows quickly only with these indexes. Add them in "+m.nextFile(r.Many+"_indexes")+":",
 			"", "-- +goose Up", strings.Join(lines, "\n"), "")
 	}
 	return notes

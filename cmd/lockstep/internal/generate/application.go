@@ -31,9 +31,7 @@ type application struct {
 	identifiers map[identifier]string // the file that declares each
 	titles      map[string]string     // the column that names the rows, by table
 	existing    map[string]string     // the table of each resource that --table has written, by the exported name of one row
-	// appliesLate is true if the application applies a migration whose number is lower than that of an applied one.
-	appliesLate bool
-	definitions []byte // the content of definitionsFile; nil if there is none
+	definitions []byte                // the content of definitionsFile; nil if there is none
 
 	records map[name]request // the definition of each resource that has one
 
@@ -69,7 +67,6 @@ func readApplication(folder string) (*application, error) {
 	if err := app.readCode(); err != nil {
 		return nil, fmt.Errorf("read the application's code: %w", err)
 	}
-	app.appliesLate = app.mentions("WithAllowOutofOrder(true)")
 	return app, nil
 }
 

@@ -25,15 +25,10 @@ func (c claim) isRoute() bool { return strings.HasPrefix(string(c), "the route "
 type identifier struct{ folder, name string }
 
 // registrars says what the first text among the arguments of a function names.
-// The functions that end with ChoicesOf are those of the starter of release 0.6.
 var registrars = map[string]string{
 	"actors.Define":          "the actor type or live query",
 	"actors.Job":             "the job",
 	"livequery.New":          "the actor type or live query",
-	"table.ChoicesOf":        "the actor type or live query",
-	"table.TeamChoicesOf":    "the actor type or live query",
-	"table.MemberChoicesOf":  "the actor type or live query",
-	"table.SharedChoicesOf":  "the actor type or live query",
 	"table.NewList":          "the actor type or live query",
 	"table.NewOne":           "the actor type or live query",
 	"table.NewHistory":       "the actor type or live query",
@@ -92,7 +87,7 @@ func registeredBy(call *ast.CallExpr, constants map[string]string) (what, text s
 	function, _, _ := strings.Cut(types.ExprString(call.Fun), "[")
 	method, isMethod := call.Fun.(*ast.SelectorExpr)
 	switch {
-	case strings.HasSuffix(strings.ToLower(function), "listroutes"): // serves a list that is also on other pages
+	case function == "listRoutes": // serves a list that is also on other pages
 		return routerMethods["Get"], firstText(call.Args)
 	case registrars[function] == "" && isMethod && len(call.Args) > 1: // a route has a handler
 		return routerMethods[method.Sel.Name], cmp.Or(firstText(call.Args[:1]), constants[types.ExprString(call.Args[0])])

@@ -51,14 +51,11 @@ func planResource(app *application, request request) (addition, error) {
 	if hasTable {
 		notes = append(notes, r.notesOnStored(migrations)...)
 	} else { // "make dev" applies a migration as soon as it exists, so it is the last file
-		added.files = append(added.files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
+		added.files = append(added.files, file{migrations.nextFile(r.Many), r.migration()})
 	}
 	notes = append(notes, r.notesOnFields(r.allFields())...)
 	if r.HasHistory {
 		notes = append(notes, "The history has the changes that pass Rows, and none of other programs. Deleted rows can be restored for 30 days.")
-	}
-	if !app.appliesLate {
-		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
 	added.notes = notes
 	return added, nil

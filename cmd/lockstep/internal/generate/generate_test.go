@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 // These tests compile nothing. Those of cmd/lockstep run the generated code.
@@ -27,11 +26,9 @@ type folder struct {
 
 const todaysStarter = "../../_starter/myapp"
 
-func newFolder(t *testing.T) folder { return copyStarter(t, todaysStarter) }
-
-func copyStarter(t *testing.T, source string) folder {
+func newFolder(t *testing.T) folder {
 	f := folder{t: t, path: t.TempDir()}
-	must(t, os.CopyFS(f.path, os.DirFS(source)))
+	must(t, os.CopyFS(f.path, os.DirFS(todaysStarter)))
 	f.write("go.mod", "module example.com/myapp\n")
 	return f
 }
@@ -260,18 +257,10 @@ func TestReferenceShowsTheTitleOfItsRow(t *testing.T) {
 	}
 }
 
-func TestApplicationOfAnEarlierReleaseIsToldToUpdate(t *testing.T) {
-	for _, release := range []string{releasetest.Release05, releasetest.Release06} {
-		f := copyStarter(t, filepath.Join(releasetest.Tree(t, release), "cmd/lockstep/_starter/myapp"))
-		f.refuses("products name:string", `Run "go tool lockstep update"`)
-		f.refuses("--shared products name:string", `Run "go tool lockstep update"`)
-		f.refuses("--team products name:string", `Run "go tool lockstep update"`)
-	}
-}
-
-func TestApplicationThatNoUpdateServesIsToldToStartAgain(t *testing.T) {
-	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
-	f.refuses("products name:string", "the starter's packages, such as internal/site")
+func TestApplicationWithoutPackageSiteIsToldHowToGetIt(t *testing.T) {
+	f := newFolder(t)
+	f.remove(siteFolder)
+	f.refuses("--team products name:string", `"go tool lockstep update" of Lockstep 0.7`)
 	f.refuses("--actor auction", "lockstep new example.com/myapp ../next")
 }
 
@@ -319,20 +308,6 @@ func TestMigrationsOfTwoBranchesGetDifferentNumbers(t *testing.T) {
 		if merged["migrations/"+name+".sql"] == "" {
 			t.Errorf("%s is not among %v", name, slices.Sorted(maps.Keys(merged)))
 		}
-	}
-}
-
-// Such an application would refuse to start with a migration that arrives late.
-func TestApplicationThatAppliesMigrationsInOrderKeepsCountingThem(t *testing.T) {
-	f := newFolder(t)
-	f.write("internal/site/migrate.go", strings.Replace(f.files()["internal/site/migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
-	for name := range f.files() {
-		if strings.HasPrefix(name, "migrations/2") { // it has only the first migrations
-			must(t, os.Remove(filepath.Join(f.path, name)))
-		}
-	}
-	if out := f.generate("products name:string"); !strings.Contains(out, "003_products.sql") || !strings.Contains(out, "lockstep update") {
-		t.Errorf("the output is:\n%s", out)
 	}
 }
 

@@ -68,18 +68,15 @@ func (app *application) checkStarter(today fs.FS, files []file) error {
 	return fmt.Errorf("the new code uses these names of the starter, which this application lacks:\n%s%s", &list, advice)
 }
 
-// checkLayout returns an error if the application has no package site, as one of release 0.5 or 0.6 before its update.
+// checkLayout returns an error if the application has no package site.
 func (app *application) checkLayout() error {
 	if _, err := os.Stat(filepath.Join(app.folder, siteFolder)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if _, err := starter.Of(os.DirFS(app.folder)); errors.Is(err, starter.ErrUnknown) {
-		return fmt.Errorf("the new code needs the starter's packages, such as %s.\n%s", siteFolder, app.howToStartAgain())
-	}
-	return fmt.Errorf("the new code needs the package %s.\n%s", siteFolder, adviceToUpdate)
+	return fmt.Errorf("the new code needs the starter's packages, such as %s.\n"+
+		`An application of 0.5 or 0.6 gets them from "go tool lockstep update" of Lockstep 0.7 (commit d7421393).`+"\nFor any other, %s",
+		siteFolder, app.howToStartAgain())
 }
-
-const adviceToUpdate = `The application has an earlier starter. Run "go tool lockstep update" first`
 
 func (app *application) howToStartAgain() string {
 	return fmt.Sprintf(`"go tool lockstep new %s ../next" creates them, and Lockstep's docs/reference/generate.md has the steps`, app.module)
@@ -106,7 +103,7 @@ func (app *application) howToGet(today starter.Starter) string {
 	if own.Revision >= today.Revision {
 		return fmt.Sprintf(`They were deleted or renamed. "go tool lockstep new %s ../next" creates files from which you can copy them`, app.module)
 	}
-	return adviceToUpdate
+	return `The application has an earlier starter. Run "go tool lockstep update" first`
 }
 
 // howToGetTeams says how the application gets missing parts of today's files of teams.

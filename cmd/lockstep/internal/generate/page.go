@@ -11,13 +11,10 @@ import (
 // parentPage is the page of another table's rows, on which a resource has a list.
 type parentPage struct {
 	One, Many name
-	IsInSite  bool // the page is a method in package site, as release 0.6 has generated it
 }
 
 // IDParameter returns the name of a row's id in the routes.
 func (p parentPage) IDParameter() string { return string(p.One) + "_id" }
-
-func (p parentPage) method() string { return "show" + p.One.Exported() }
 
 // placeUnder follows one flag --under.
 func (r *resource) placeUnder(app *application, typed name) error {
@@ -56,9 +53,6 @@ func (r *resource) placeUnder(app *application, typed name) error {
 	if f.Page == nil {
 		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page, or add it as \"Pages and tabs\" in docs/reference/generate.md says", table)
 	}
-	if f.Page.IsInSite {
-		return app.offerPage(*f.Page)
-	}
 	return nil
 }
 
@@ -83,29 +77,19 @@ func (r *resource) avoidTitleOfParent(under []name) {
 
 // pageOf finds the page that --page has given to the rows of a table, whose list has a route. It returns nil if there is none.
 func (app *application) pageOf(route string, table name) *parentPage {
-	if parent := app.records[table]; parent.hasPage && app.claims[rowPage(table)] != "" {
+	if app.claims[rowPage(table)] == "" {
+		return nil
+	}
+	if parent := app.records[table]; parent.hasPage {
 		return &parentPage{One: cmp.Or(parent.singular, table.singular()), Many: table}
 	}
 	for c := range app.claims {
 		parameter, isBelow := strings.CutPrefix(string(c), strings.TrimSuffix(string(pageRoute(route+"/{")), `"`))
-		one, isID := strings.CutSuffix(parameter, `_id}"`)
-		if !isBelow || !isID {
-			continue
-		}
-		page := &parentPage{One: name(one), Many: table}
-		if page.IsInSite = app.siteDeclares("App." + page.method()); page.IsInSite || app.claims[rowPage(table)] != "" {
-			return page
+		if one, isID := strings.CutSuffix(parameter, `_id}"`); isBelow && isID {
+			return &parentPage{One: name(one), Many: table}
 		}
 	}
 	return nil
-}
-
-// offerPage lets other packages find a page that is in package site, unless they can already.
-func (app *application) offerPage(page parentPage) error {
-	if app.claims[rowPage(page.Many)] != "" {
-		return nil
-	}
-	return app.addToSite(last, fmt.Sprintf("{RowPages: RowPages{%q: (*App).%s}}", page.Many, page.method()))
 }
 
 // Under returns the references whose rows have the list on their pages.

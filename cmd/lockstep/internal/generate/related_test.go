@@ -50,34 +50,12 @@ func TestPageIsFoundUnderTheNamesThatPeopleType(t *testing.T) {
 	}
 }
 
-// resourceOfRelease06 is what the command reads of such a resource, after an update has moved it.
-const resourceOfRelease06 = `package site
-
-type Customer struct {
-	Name string ` + "`db:\"name\"`" + `
-	Code string ` + "`db:\"code\" fieldtag:\"title\"`" + `
-}
-
-var customerRows = table.NewScoped[Customer](table.Def{Name: "customers"})
-
-func (a *app) customerRoutes(r chi.Router) { r.Get("/customers/{customer_id}", a.live.Page(a.showCustomer)) }
-func (a *app) showCustomer(r *http.Request) (templ.Component, error)
-`
-
-func TestPageInPackageSiteIsOfferedOnce(t *testing.T) {
+func TestPageOfAResourceWithoutARecordGetsATab(t *testing.T) {
 	f := newFolder(t)
-	f.write("migrations/003_customers.sql", "CREATE TABLE customers (id text PRIMARY KEY, name text, code text);")
-	f.write("internal/site/customers.go", resourceOfRelease06)
-	before := f.files()["internal/site/app.go"]
-	wantParts(t, f.generate("bills subject:string customer:references --under customer"), "changed  internal/site/app.go", "the code of all customers")
+	f.generate("--page customers name:string")
+	f.remove(recordFolder("customers"))
 	f.generate("calls subject:string customer:references --under customer")
-
-	const list = "[]Feature{\n\t\t{RowPages: RowPages{\"customers\": (*App).showCustomer}},\n\t}"
-	if got := f.files()["internal/site/app.go"]; got != strings.Replace(before, "[]Feature{}", list, 1) {
-		t.Errorf("app.go is:\n%s", got)
-	}
-	f.has("features/calls/calls.go", `a.RowPage("customers")`)
-	f.has("features/calls/calls_test.go", "SET admin = true") // that test has the real page
+	f.has("features/calls/calls.go", `"/customers/{customer_id}/calls", a.RowPage("customers")`)
 }
 
 func TestLinesGetNamesThatTheResourceLeavesFree(t *testing.T) {

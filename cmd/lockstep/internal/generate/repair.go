@@ -19,7 +19,7 @@ type Repair struct {
 
 // Repairs returns what "lockstep update" merges into the resources of the application in a folder. It changes nothing.
 func Repairs(folder string) ([]Repair, error) {
-	if definitions, err := readDefinitions(folder); err != nil || len(definitions) == 0 { // the application may have an earlier layout
+	if definitions, err := readDefinitions(folder); err != nil || len(definitions) == 0 {
 		return nil, err
 	}
 	app, err := readApplication(folder)

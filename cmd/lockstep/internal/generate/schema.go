@@ -110,13 +110,9 @@ func versionOf(file string) uint64 {
 	return version
 }
 
-// nextFile returns the name of a migration that follows all others. If isTimed, its number is the time, so that two branches do not choose
-// the same one.
-func (m migrations) nextFile(table name, isTimed bool) string {
-	version := versionOf(m.last) + 1
-	if isTimed {
-		version = max(version, versionOf(time.Now().UTC().Format("20060102150405")))
-	}
+// nextFile returns the name of a migration that follows all others. Its number is the time, so that two branches do not choose the same one.
+func (m migrations) nextFile(table name) string {
+	version := max(versionOf(m.last)+1, versionOf(time.Now().UTC().Format("20060102150405")))
 	return fmt.Sprintf("migrations/%0*d_%s.sql", len(m.last), version, table)
 }
 

@@ -47,9 +47,7 @@ func (app *application) planTeams(today fs.FS) (addition, error) {
 	if err := app.checkRoomForTeams(own, files, code); err != nil {
 		return addition{}, err
 	}
-	if err := app.placeMigrations(own, files); err != nil {
-		return addition{}, err
-	}
+	placeMigrations(own, files)
 	notes, err := app.planStartPage()
 	if err != nil {
 		return addition{}, err
@@ -106,21 +104,17 @@ func relationsOf(files []file) relations {
 
 // placeMigrations numbers the migrations of teams after those of the application, if one of these has used a name of teams for a while.
 // A new database would otherwise have that name twice.
-func (app *application) placeMigrations(own migrations, files []file) error {
-	mustFollow := own.names.hasHadAnyOf(relationsOf(files))
+func placeMigrations(own migrations, files []file) {
+	if !own.names.hasHadAnyOf(relationsOf(files)) {
+		return
+	}
 	for i, f := range files {
-		switch base := path.Base(f.name); {
-		case !f.isMigration() || versionOf(own.last) < versionOf(base):
-		case mustFollow:
+		if base := path.Base(f.name); f.isMigration() && versionOf(base) <= versionOf(own.last) {
 			_, subject, _ := strings.Cut(strings.TrimSuffix(base, ".sql"), "_")
-			files[i].name = own.nextFile(name(subject), app.appliesLate)
+			files[i].name = own.nextFile(name(subject))
 			own.last, _, _ = strings.Cut(path.Base(files[i].name), "_")
-		case !app.appliesLate:
-			return fmt.Errorf("teams bring %s, which the application would refuse after its migration %s: "+
-				"give goose.NewProvider in internal/site/migrate.go the option goose.WithAllowOutofOrder(true)", f.name, own.last)
 		}
 	}
-	return nil
 }
 
 // checkRoomForTeams returns an error that lists all files, tables and names of the application that teams need, and says how to rename them.
@@ -142,7 +136,7 @@ func (app *application) checkRoomForTeams(own migrations, files []file, code []s
 	list, advice := strings.Join(taken, "\n  "), ""
 	if len(inDatabase) > 0 {
 		advice = fmt.Sprintf("Leave your migrations as they are, and add %s, with any other names:\n\n-- +goose Up\n%s\n\n",
-			own.nextFile("make_room_for_teams", app.appliesLate), strings.Join(own.names.renaming(inDatabase, "own_"), "\n"))
+			own.nextFile("make_room_for_teams"), strings.Join(own.names.renaming(inDatabase, "own_"), "\n"))
 	}
 	if strings.Contains(list, "the job ") || strings.Contains(list, "the actor type ") {
 		advice += "A job or an actor is stored under its name, so let such jobs finish first, and copy the state of such actors. A live query stores nothing.\n"

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 const firstOfATeam = "--team customers name:string"
@@ -73,15 +72,6 @@ func TestStartPageStaysWithAnotherFeatureThanTheChat(t *testing.T) {
 	}
 }
 
-func TestChatOfAnUpdatedApplicationMovesToo(t *testing.T) {
-	f := newFolder(t)
-	f.remove("features/chat")
-	f.write("internal/site/chat.go", "package site\n\nconst chatPath = \"/\"\n\nfunc (a *app) chatRoutes() { r.Get(chatPath, h) }\n")
-	wantParts(t, f.generate(firstOfATeam), "start page leads to a team")
-	f.has("internal/site/chat.go", `const chatPath = "/chat"`)
-	f.refuses("--actor chat", `GET "/chat", which internal/site/chat.go already has`)
-}
-
 func TestIdentifiersOfTeamsAreFreeInOtherPackages(t *testing.T) {
 	f := newFolder(t)
 	f.write("features/mine/mine.go", "package mine\nfunc IsMember() {}")
@@ -108,10 +98,6 @@ func TestCollisionWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 	f := newFolder(t)
 	f.refuses("--team customers name:strnig", "write name:string")
 	f.refuses("--team memberships name:string", "the table memberships")
-
-	f.generate("products name:string")
-	f.write("internal/site/migrate.go", strings.Replace(f.files()["internal/site/migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
-	f.refuses(firstOfATeam, "would refuse after its migration 21000101000000")
 }
 
 // migrate applies the migrations that are not in applied, in the order of their numbers, as the starter does.
@@ -176,9 +162,6 @@ func TestMigrationsOfTeamsFollowADroppedTableOfTheirName(t *testing.T) {
 }
 
 func TestTeamsAskForAnUpdateOfWhatLacksAName(t *testing.T) {
-	old := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
-	old.refuses("--team --actor board", `earlier starter. Run "go tool lockstep update"`)
-
 	f := newFolder(t)
 	f.generate(firstOfATeam)
 	f.write("internal/site/team.go", strings.ReplaceAll(f.files()["internal/site/team.go"], "TeamSenders", "other"))

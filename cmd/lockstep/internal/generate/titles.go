@@ -11,9 +11,8 @@ import (
 	"strings"
 )
 
-// tableConstructor matches the function of a call that connects a struct with a table. NewScoped and NewPerTeam are in resources of
-// release 0.6.
-var tableConstructor = regexp.MustCompile(`^table\.New(?:Scoped|PerTeam|Lines)?\[(\w+)`)
+// tableConstructor matches the function of a call that connects a struct with a table.
+var tableConstructor = regexp.MustCompile(`^table\.New(?:Lines)?\[(\w+)`)
 
 // titlesIn returns the tag db of each field with the fieldtag title, by the name of its table. A developer may have moved that word to
 // another field, and a new reference must show what the table's own list shows.
