@@ -18,7 +18,12 @@ import (
 	"example.com/myapp/internal/sitetest"
 )
 
-var roleNightGuard = addRole("night_guard")
+var (
+	roleNightGuard = addRole("night_guard")
+	roleDeskClerk  = addRole("desk clerk") // a stored role can have any name
+)
+
+func init() { memberRoles = append(memberRoles, roleDeskClerk) }
 
 func TestTeamRoleHasNoRightUntilOneNamesIt(t *testing.T) {
 	logged := captureLog(t)
@@ -45,14 +50,14 @@ func TestTeamRoleHasNoRightUntilOneNamesIt(t *testing.T) {
 	}
 }
 
-func TestTeamRouteOfYourOwnAdmitsNoAddedRole(t *testing.T) {
+func TestTeamRouteOfYourOwnAdmitsOnlyMemberRoles(t *testing.T) {
 	t.Parallel()
 	s, _, _ := openTeamSite(t)
 	var id string
 	sitetest.Must(t, s.db.QueryRow(`SELECT id FROM users WHERE name = 'ben'`).Scan(&id))
 	ctx, err := s.ContextOfUser(t.Context(), id)
 	sitetest.Must(t, err)
-	for role, want := range map[string]bool{RoleMember: true, roleNightGuard: false} {
+	for role, want := range map[string]bool{RoleOwner: true, RoleMember: true, roleDeskClerk: true, roleNightGuard: false, "forgotten": false} {
 		s.Join("ben", "acme", role)
 		r, isServed := httptest.NewRequestWithContext(ctx, http.MethodGet, "/", nil), false
 		r.SetPathValue("team", "acme")
@@ -61,12 +66,42 @@ func TestTeamRouteOfYourOwnAdmitsNoAddedRole(t *testing.T) {
 	}
 }
 
-func TestTeamForgetsAnEarlierRoleOnceTheCodeKnowsIt(t *testing.T) {
+// startError returns the text with which the application refuses to open a database, or "".
+func startError(t *testing.T, address string, isCommand bool) string {
+	app := ForTest()
+	app.changes = append(app.changes, func(cfg *config) { cfg.isCommand = isCommand })
+	if _, err := app.Open(t.Context(), sitetest.Folder(), address, t.TempDir(), false, nil); err != nil {
+		return err.Error()
+	}
+	sitetest.Must(t, app.Close())
+	return ""
+}
+
+func TestTeamEarlierRoleStopsTheStartUntilTheCodeKnowsIt(t *testing.T) {
 	t.Parallel()
-	s, _, _ := openTeamSite(t)
-	s.Exec(`INSERT INTO earlier_team_roles VALUES ('clerk'), ('night_guard')`)
-	sitetest.Must(t, s.deleteExpiredInvitations(t.Context(), actors.JobCall[actors.None]{}))
-	sitetest.Want(t, "all, and the unknown one", fmt.Sprint(s.Count(`earlier_team_roles`), s.Count(`earlier_team_roles WHERE role = 'clerk'`)), "1 1")
+	s, _, ben := openTeamSite(t)
+	address := s.config.databaseURL
+	s.Exec(`INSERT INTO earlier_team_roles VALUES ('clerk'), ('field-worker'), ('desk clerk'), ('night_guard')`)
+	refusal := startError(t, address, false)
+	for role, want := range map[string]bool{"clerk": true, "field-worker": true, roleDeskClerk: false, roleNightGuard: false} {
+		sitetest.Want(t, "the line for "+role, strings.Contains(refusal, fmt.Sprintf("`addRole(%q),` to memberRoles", role)), want)
+	}
+	sitetest.Want(t, "error of a command", startError(t, address, true), "")
+
+	s.Exec(`DELETE FROM earlier_team_roles WHERE role IN ('clerk', 'field-worker')`)
+	sitetest.Want(t, "error with known roles", startError(t, address, false), "")
+	sitetest.Want(t, "rows for a rollback", s.Count("earlier_team_roles"), 2)
+	for role, want := range map[string]bool{roleDeskClerk: true, roleNightGuard: false} {
+		s.Join("ben", "acme", role)
+		sitetest.Want(t, role+" sees the members", len(ben.Load(acmePage).Find("#memberships")) > 0, want)
+	}
+}
+
+func TestTeamMemberRoleThatNothingDeclaresStopsTheStart(t *testing.T) {
+	declared := memberRoles
+	defer func() { memberRoles = declared }()
+	memberRoles = ByRole{RoleMember, RoleOwner, "clerk"}
+	sitetest.Want(t, "names the fix", strings.Contains(startError(t, sitetest.EmptyDatabase(t), false), `write addRole("clerk")`), true)
 }
 
 func TestTeamJobHasTheRoleThatItsUserHasNow(t *testing.T) {
@@ -77,7 +112,7 @@ func TestTeamJobHasTheRoleThatItsUserHasNow(t *testing.T) {
 	ctx, err := s.ContextOfUser(s.withTeamAccess(t.Context(), Team{ID: "acme", Role: RoleOwner}), id)
 	sitetest.Must(t, err)
 	rights := []TeamRight{IsTeamOwner, IsMember, ByRole{roleNightGuard, "forgotten"}.Allow}
-	for role, want := range map[string]string{RoleOwner: "yyn", RoleMember: "nyn", roleNightGuard: "nny", "forgotten": "nnn"} {
+	for role, want := range map[string]string{RoleOwner: "yyn", RoleMember: "nyn", roleDeskClerk: "nyn", roleNightGuard: "nny", "forgotten": "nnn"} {
 		s.Join("ben", "acme", role)
 		for i, may := range rights {
 			sitetest.Want(t, fmt.Sprint(role, " is refused right ", i), errors.Is(may(ctx, "acme"), actors.ErrUnauthorized), want[i] == 'n')
@@ -87,7 +122,7 @@ func TestTeamJobHasTheRoleThatItsUserHasNow(t *testing.T) {
 }
 
 func TestTeamRoleNeedsANameOfItsOwn(t *testing.T) {
-	for _, name := range []string{"", "two words", RoleMember, roleNightGuard} {
+	for _, name := range []string{"", RoleMember, roleNightGuard} {
 		func() {
 			defer func() { sitetest.Want(t, name+" panics", recover() != nil, true) }()
 			addRole(name)

@@ -275,7 +275,7 @@ func TestTeamIsChangedInATransactionOfTheApplication(t *testing.T) {
 		_, err := insertTeam(outside, tx, TeamName{Name: "Personal"})
 		sitetest.Must(t, err)
 		sitetest.Must(t, renameTeam(inside, tx, TeamName{Name: "Renamed"}))
-		return s.changeMembership(inside, tx, MembershipRole{UserID: ben, Role: teamRoleOwner})
+		return s.changeMembership(inside, tx, MembershipRole{UserID: ben, Role: RoleOwner})
 	}))
 	sitetest.Want(t, "owners", s.Count(`memberships WHERE role = 'owner'`), 3)
 }

@@ -56,6 +56,13 @@ func openApp(ctx context.Context, cfg config) (*App, error) {
 	if err != nil {
 		return nil, errors.Join(err, db.close())
 	}
+	for _, f := range a.features {
+		if f.checkAtStart != nil && !cfg.isCommand { // a command applies no migration
+			if err := f.checkAtStart(a, ctx); err != nil {
+				return nil, errors.Join(err, db.close())
+			}
+		}
+	}
 	a.rt, err = runtime.Open(ctx, db.store, a.runtimeConfig())
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the runtime: %w", err), db.close())

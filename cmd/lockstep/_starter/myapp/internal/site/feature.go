@@ -39,6 +39,8 @@ type Feature struct {
 	// refuses the deletion with actors.Reject.
 	BeforeUserDeletion func(*App, context.Context, *sql.Tx) error
 	userDeletionNote   string // tells the user beforehand what BeforeUserDeletion does
+
+	checkAtStart func(*App, context.Context) error // runs after the migrations; its error stops the server
 }
 
 // Senders is the rule of a form for a right that depends only on the user.

@@ -92,7 +92,7 @@ func applyPending(ctx context.Context, pool *sql.DB, dialect goose.Dialect, file
 	if err != nil {
 		return err
 	}
-	// A migration from another branch may arrive after one with a higher number. With this option, "lockstep generate" numbers by time.
+	// A migration from another branch may arrive after one with a higher number.
 	provider, err := goose.NewProvider(dialect, pool, folder, goose.WithAllowOutofOrder(true), goose.WithExcludeNames(unwritten))
 	if err != nil {
 		return err

@@ -25,14 +25,15 @@ import (
 )
 
 const (
-	teamRoleMember = "member"
-	teamRoleOwner  = "owner"
-
 	teamLookupTimeout = 5 * time.Second
 )
 
 var (
-	teamRoles = []string{teamRoleMember, teamRoleOwner}
+	// IsMember and EnterTeam admit these roles. For a further one, add a line such as: addRole("clerk"),
+	memberRoles = ByRole{
+		RoleMember,
+		RoleOwner,
+	}
 
 	errNoTeam       = web.Fail(http.StatusNotFound, "no_team", "This team does not exist, or you are not a member.")
 	errNotTeamOwner = web.Fail(http.StatusForbidden, "not_owner", "Only an owner of the team can do this.")
@@ -56,8 +57,6 @@ type Team struct {
 	ID   TeamID `db:"id"`
 	Name string `db:"name"`
 	Role string `db:"role"`
-
-	HasEarlierRole bool `db:"has_earlier_role"` // the role is older than addRole; only readTeams fills this field
 
 	Detail string `db:"-"` // tells the team from another one of the user with the same name; only listTeams fills this field
 }
@@ -150,7 +149,7 @@ var PerTeam = table.Scope[TeamID]{
 	Column:    "team_id",
 	Of:        TeamOf,
 	Users:     tableUsers,
-	Roles:     table.NewRoles(findTeamRole, teamRoles...),
+	Roles:     table.NewRoles(findTeamRole, memberRoles...),
 	RuleReads: map[string]string{"memberships": "team_id"},
 	Locale:    value.Locale,
 }
@@ -187,7 +186,7 @@ type teamAndUser struct {
 // readTeams leaves out the users who are not in their team. Requests, open pages and jobs all get their role from it.
 func readTeams(ctx context.Context, db table.Querier, keys []teamAndUser) (map[teamAndUser]Team, error) {
 	const read = `
-		SELECT t.id, t.name, m.role, m.role IN (SELECT role FROM earlier_team_roles) AS has_earlier_role, m.user_id
+		SELECT t.id, t.name, m.role, m.user_id
 		FROM (VALUES %s) AS wanted
 		JOIN memberships m ON m.team_id = wanted.column1 AND m.user_id = wanted.column2
 		JOIN teams t ON t.id = m.team_id -- all teams of the keys`
@@ -212,13 +211,9 @@ func readTeams(ctx context.Context, db table.Querier, keys []teamAndUser) (map[t
 // TeamRight allows or denies the user something in a team.
 type TeamRight func(context.Context, TeamID) error
 
-// IsMember allows the members and owners of a team. It admits no role of addRole.
+// IsMember allows the members and owners of a team. It admits no other role, unless memberRoles has it.
 func IsMember(ctx context.Context, id TeamID) error {
-	team, err := findTeam(ctx, id)
-	if err != nil {
-		return err
-	}
-	return actors.AllowIf(team.hasMemberRights())
+	return memberRoles.Allow(ctx, id)
 }
 
 func IsTeamOwner(ctx context.Context, id TeamID) error {
@@ -226,7 +221,7 @@ func IsTeamOwner(ctx context.Context, id TeamID) error {
 	if err != nil {
 		return err
 	}
-	return actors.AllowIf(team.Role == teamRoleOwner)
+	return actors.AllowIf(team.Role == RoleOwner)
 }
 
 // TeamSenders is the rule of a form on a route with EnterTeam.
@@ -261,7 +256,7 @@ func lockTeamAsOwner(r *http.Request, tx *sql.Tx) (Team, error) {
 	if err != nil {
 		return Team{}, err
 	}
-	if team.Role != teamRoleOwner {
+	if team.Role != RoleOwner {
 		return Team{}, errNotTeamOwner
 	}
 	return team, nil

@@ -207,9 +207,7 @@ func takeInvitation(ctx context.Context, tx *sql.Tx, team TeamID, email string) 
 	return taken, err
 }
 
-// deleteExpiredInvitations only frees space: each statement that reads invitations checks the expiry itself. As the daily job of
-// teams, it also forgets earlier roles.
+// deleteExpiredInvitations only frees space: each statement that reads invitations checks the expiry itself.
 func (a *App) deleteExpiredInvitations(ctx context.Context, _ actors.JobCall[actors.None]) error {
-	err := a.db.exec(ctx, `DELETE FROM invitations WHERE expires <= $1 -- all teams`, time.Now().Unix())
-	return errors.Join(err, a.forgetEarlierRoles(ctx))
+	return a.db.exec(ctx, `DELETE FROM invitations WHERE expires <= $1 -- all teams`, time.Now().Unix())
 }

@@ -57,12 +57,11 @@ var (
 func teamFeature() Feature {
 	return Feature{
 		Menu:  menuItem{label: "Teams", path: "/teams", icon: "building", isExact: true},
-		Types: []actors.AnyType{TeamsOfUser, ShownTeam, switcherTeam},
+		Types: []actors.AnyType{TeamsOfUser, switcherTeam},
 		Rules: []actors.Rule{
 			TeamsOfUser.Readers(func(ctx context.Context, viewer TeamViewer) error {
 				return actors.AllowIf(IsSignedIn(ctx) && viewer == teamViewerOf(ctx))
 			}),
-			ShownTeam.Readers(isInTeam),
 			switcherTeam.Readers(hasShownRole),
 			web.Senders(AddTeam, AnyUser),
 			web.Senders(AcceptInvitation, AnyUser),
@@ -76,6 +75,8 @@ func teamFeature() Feature {
 
 		BeforeUserDeletion: (*App).leaveAllTeams,
 		userDeletionNote:   teamDepartureNote,
+
+		checkAtStart: (*App).requireKnownRoles,
 	}
 }
 
@@ -137,7 +138,7 @@ func tellTeamsApart(ctx context.Context, db table.Querier, teams []Team) error {
 		Email string `db:"email"`
 	}
 	for _, i := range lookAlikeTeams(teams) {
-		owners, err := table.ReadAll[owner](ctx, db, firstOwner, teams[i].ID, teamRoleOwner)
+		owners, err := table.ReadAll[owner](ctx, db, firstOwner, teams[i].ID, RoleOwner)
 		if err != nil {
 			return err
 		}
@@ -173,5 +174,5 @@ func insertTeam(r *http.Request, tx *sql.Tx, in TeamName) (TeamID, error) {
 	if _, err := tx.ExecContext(ctx, insert, team, time.Now().UnixMicro(), value.Line(in.Name)); err != nil {
 		return "", err
 	}
-	return team, insertMembership(ctx, tx, team, teamRoleOwner)
+	return team, insertMembership(ctx, tx, team, RoleOwner)
 }

@@ -89,7 +89,7 @@ func logTeamRefusal(ctx context.Context, db table.Querier, team TeamID, reason s
 
 // logUnknownRole explains why a user has no right, as after a role was renamed in the code but not in the database.
 func logUnknownRole(ctx context.Context, team Team) {
-	if !isTeamRole(team.Role) && !team.HasEarlierRole {
+	if !isTeamRole(team.Role) {
 		slog.Warn("a role has no rights, because team_roles.go lacks it", "role", team.Role, "team", team.ID, "user", UserOf(ctx).ID)
 	}
 }

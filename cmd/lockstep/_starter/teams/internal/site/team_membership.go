@@ -35,7 +35,7 @@ type Membership struct {
 
 // invitationWarning ends the question before a user leaves, is removed or gets another role.
 func (m Membership) invitationWarning() string {
-	if m.Role != teamRoleOwner {
+	if m.Role != RoleOwner {
 		return ""
 	}
 	return " This withdraws all open invitations from " + m.Email + "."
@@ -50,11 +50,11 @@ type MembershipOverview struct {
 }
 
 func (o MembershipOverview) hasOwner(userID string) bool {
-	return slices.ContainsFunc(o.Members, func(m Membership) bool { return m.UserID == userID && m.Role == teamRoleOwner })
+	return slices.ContainsFunc(o.Members, func(m Membership) bool { return m.UserID == userID && m.Role == RoleOwner })
 }
 
 func (o MembershipOverview) isLastOwner(userID string) bool {
-	isOtherOwner := func(m Membership) bool { return m.UserID != userID && m.Role == teamRoleOwner && !m.IsDisabled }
+	isOtherOwner := func(m Membership) bool { return m.UserID != userID && m.Role == RoleOwner && !m.IsDisabled }
 	return !slices.ContainsFunc(o.Members, isOtherOwner) && o.hasOwner(userID)
 }
 
@@ -169,7 +169,7 @@ func (a *App) changeMembership(r *http.Request, tx *sql.Tx, in MembershipRole) e
 	if err := requireMembership(ctx, tx, team.ID, in.UserID); err != nil {
 		return err
 	}
-	if in.Role != teamRoleOwner {
+	if in.Role != RoleOwner {
 		if err := a.revokeTeamRights(ctx, tx, team.ID, in.UserID); err != nil {
 			return err
 		}

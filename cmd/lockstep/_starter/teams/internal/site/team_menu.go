@@ -13,10 +13,7 @@ import (
 )
 
 var (
-	// ShownTeam is the name of a team, for a component of your own.
-	ShownTeam = ForMembers(livequery.New("shown_team", readTeamName, "teams").Key("teams", "id")).Every(15 * time.Minute)
-
-	// switcherTeam is that name for one role. Each page of a team has it. If its rule refuses, assets/app.css hides the page, and
+	// switcherTeam is the name of a team for one role. Each page of a team has it. If its rule refuses, assets/app.css hides the page, and
 	// assets/team.js loads it again for the user's new role.
 	switcherTeam = ForMembers(livequery.New("shown_team_role", readShownTeam, "teams").Key("teams", "id")).Every(15 * time.Minute)
 )

@@ -2,18 +2,19 @@ package site
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
 )
 
 // The roles of each team. Owners manage it.
 const (
-	RoleOwner  = teamRoleOwner
-	RoleMember = teamRoleMember
+	RoleOwner  = "owner"
+	RoleMember = "member"
 )
 
 // Add a role here, with a line like this one. It needs no migration, and has no right until a ByRole names it.
@@ -28,32 +29,25 @@ func (roles ByRole) Allow(ctx context.Context, team TeamID) error {
 	return PerTeam.Roles.Allow(ctx, team, roles...)
 }
 
-var (
-	addedTeamRoles  []string // IsMember admits none of these
-	teamRolePattern = regexp.MustCompile(`^\pL[\pL\d_]*$`)
-)
+// teamRoles lists all roles, and gives no right. It is no slice, so that code which takes it for a ByRole does not compile.
+var teamRoles = struct{ names []string }{[]string{RoleMember, RoleOwner}}
 
 // addRole returns the name, which the database stores. Pages show field_worker as "Field worker". Call it only to declare a variable.
 func addRole(name string) string {
-	if !teamRolePattern.MatchString(name) || isTeamRole(name) {
-		panic(fmt.Sprintf("addRole(%q): a role needs a name of letters, digits and _ that no other has, also in teamRoles", name))
+	if name == "" || isTeamRole(name) {
+		panic(fmt.Sprintf("addRole(%q): a role needs a name that no other has", name))
 	}
-	addedTeamRoles = append(addedTeamRoles, name)
+	teamRoles.names = append(teamRoles.names, name)
 	return name
 }
 
 // allTeamRoles returns the roles that an owner can give.
 func allTeamRoles() []string {
-	return slices.Concat(teamRoles, addedTeamRoles)
+	return slices.Clone(teamRoles.names)
 }
 
 func isTeamRole(name string) bool {
-	return slices.Contains(allTeamRoles(), name)
-}
-
-// hasMemberRights reports whether the role is in teamRoles, or has had those rights before addRole existed.
-func (t Team) hasMemberRights() bool {
-	return slices.Contains(teamRoles, t.Role) || t.HasEarlierRole && !slices.Contains(addedTeamRoles, t.Role)
+	return slices.Contains(teamRoles.names, name)
 }
 
 // findTeamRole returns the user's role in a team. It returns "" for a stranger, and for a stored role that this build does not know.
@@ -65,14 +59,27 @@ func findTeamRole(ctx context.Context, id TeamID) (string, error) {
 	return team.Role, nil
 }
 
-// forgetEarlierRoles removes the roles that the code knows from earlier_team_roles, so that one has no rights once its line is deleted.
-func (a *App) forgetEarlierRoles(ctx context.Context) error {
-	for _, role := range allTeamRoles() {
-		if err := a.db.exec(ctx, `DELETE FROM earlier_team_roles WHERE role = $1 -- all teams`, role); err != nil {
-			return err
+// requireKnownRoles stops the start if a role should have the rights of a member, but would have none because teamRoles lacks it.
+// The migration team_roles has given those rights to the roles in the table earlier_team_roles.
+func (a *App) requireKnownRoles(ctx context.Context) error {
+	const list = "memberRoles in internal/site/team.go"
+	for _, role := range memberRoles {
+		if !isTeamRole(role) {
+			return fmt.Errorf("%s has the role %q, which nothing declares: in its place, write addRole(%[2]q)", list, role)
 		}
 	}
-	return nil
+	earlier, err := table.ReadAll[Team](ctx, a.db, `SELECT role FROM earlier_team_roles ORDER BY role`)
+	if err != nil {
+		return fmt.Errorf("read earlier_team_roles: %w", err)
+	}
+	var unknown []error
+	for _, row := range earlier {
+		if !isTeamRole(row.Role) {
+			unknown = append(unknown, fmt.Errorf("the role %q would lose the rights of a member: add the line `addRole(%[1]q),` to %s, "+
+				"or delete the role from the table earlier_team_roles if it should have no rights", row.Role, list))
+		}
+	}
+	return errors.Join(unknown...)
 }
 
 // isInTeam allows all who are in a team, also with a role that has no other right.
