@@ -1,9 +1,6 @@
 package generate
 
-import (
-	"strings"
-	"testing"
-)
+import "testing"
 
 func TestMistakeWithPagesLinesOrFilesIsNamed(t *testing.T) {
 	f := newFolder(t)
