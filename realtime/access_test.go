@@ -520,19 +520,3 @@ func TestPollsDoNotRepeatAHiddenComponent(t *testing.T) {
 		}
 	})
 }
-
-func TestC4_TokenThatMayNameNestedTargetsIsStale(t *testing.T) {
-	bubble(t, func(t *testing.T, w *testApp) {
-		h := open(t, w)
-		p := h.browse("alice")
-		s := p.get("s", cart("a"), tGreeting, tN)
-		token := must(h.sealer.Open(s.token))
-		token.MayNest = true
-		s.token = must(h.sealer.Seal(token))
-		p.subscribe("s")
-		settle()
-		if got := p.reason("s"); got != wire.Stale {
-			t.Errorf("the scope is refused with %q, want stale", got)
-		}
-	})
-}

@@ -13,12 +13,16 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/wire"
+	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 )
 
 // testApp is a runtime and a renderer in memory. Commits increase revisions, store broadcast rows and notify the hub, as the real runtime
 // does.
 type testApp struct {
+	topic.Queries // nil, because it has no live queries
+
 	mu        sync.Mutex
 	rows      map[actors.Address]*row
 	follow    map[int]func(actors.Broadcast)
@@ -367,7 +371,15 @@ func (w *testApp) Follow(news func(actors.Broadcast)) (stop func()) {
 	}
 }
 
+func (*testApp) FollowIdentity(string, string, func()) (stop func()) { return func() {} }
+func (*testApp) IsQuery(string) bool                                 { return false }
+func (*testApp) QueryMayLackWrite(actors.Address) bool               { return false }
+func (*testApp) ReportPages(pagereport.Hub)                          {}
+
 // The hub's Renderer.
+
+func (*testApp) Fingerprint(string, []wire.Target) string                   { return "" }
+func (*testApp) WithLanguage(ctx context.Context, _ string) context.Context { return ctx }
 
 func (w *testApp) Describe(typ string, t wire.Target) (wire.Component, bool) {
 	w.mu.Lock()

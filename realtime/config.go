@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/origin"
+	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 )
@@ -33,6 +34,13 @@ type Source interface {
 	Revocations(ctx context.Context, after int64) (list []actors.Revoked, newest int64, err error)
 	// FollowRevocations calls notify for each revocation of this process, and with a zero value if another process may have made one.
 	FollowRevocations(notify func(actors.Revoked)) (stop func())
+	// FollowIdentity calls changed after each change of the rows of a principal or a session, until stop is called.
+	FollowIdentity(principal, session string, changed func()) (stop func())
+
+	// QueryMayLackWrite reports whether this process has written since the last result of a live query was read.
+	QueryMayLackWrite(a actors.Address) bool
+	// ReportPages shows the pages of a hub to operators.
+	ReportPages(hub pagereport.Hub)
 }
 
 // Identity is who a connection belongs to.
@@ -56,7 +64,6 @@ type Config struct {
 	Source   Source        // required
 	Renderer wire.Renderer // required
 	Sealer   *wire.Sealer  // required
-	Queries  Queries       // nil if pages show no live queries
 
 	// Build names the running code. A page that was rendered by another build gets all HTML when it subscribes.
 	Build string

@@ -68,7 +68,7 @@ func newHub(c Config, o origin.Set) *Hub {
 	h.started, h.madeAt = time.Now(), mistake.Here()
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.topics = topic.New(h.ctx, topic.Config{
-		Source: c.Source, Queries: c.Queries, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics,
+		Source: c.Source, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics,
 		Build: c.Build, MaxAnswer: c.MaxPending, Rates: &h.rates, Timeout: callTimeout, Updates: 2 * c.Resyncs, Go: h.workers.Go,
 	})
 	h.outbox = outbox.Config{MaxPending: c.MaxPending, Stall: c.WriteStall, Go: h.workers.Go, Logger: c.Logger, Metrics: c.Metrics}
@@ -105,9 +105,7 @@ func (h *Hub) Run(ctx context.Context) error {
 	}
 	mistake.Withdraw(h.notRunning())
 	h.workers.Start()
-	if receiver, ok := h.cfg.Source.(reportReceiver); ok {
-		receiver.ReportPages(reporter{h})
-	}
+	h.cfg.Source.ReportPages(reporter{h})
 	unfollow := h.cfg.Source.Follow(h.topics.Notify) // before the first page, so that it misses nothing
 	unfollowRevocations := h.cfg.Source.FollowRevocations(h.notifyRevoked)
 	if err := h.readRevocations(ctx); err != nil && ctx.Err() == nil {

@@ -223,7 +223,7 @@ type page struct {
 	asking  sync.WaitGroup // subscribes that frames caused
 	mute    bool           // answers no ping
 	whole   bool           // cannot apply changes of lists or differences
-	older   bool           // has the client of release 8a89a38: it keeps no items, cannot inflate, and does not name its polls
+	older   bool           // has a client that keeps no items, cannot inflate, and does not name its polls
 	passive bool           // does not ask again after a retryable refusal
 	missed  int            // changes that were for another version of a list
 	texts   delta.Receiver

@@ -33,7 +33,7 @@ type pollReads struct {
 
 // awaitPollRead waits for the read of a lazy scope's live query, and starts it unless an earlier poll has.
 func (p *page) awaitPollRead(ctx context.Context, r *request) error {
-	queries, address := p.hub.cfg.Queries, r.token.Actor // the read does not keep the page in memory
+	queries, address := p.hub.cfg.Source, r.token.Actor // the read does not keep the page in memory
 	read := p.hub.pollReads.join(r.readKey(), func(ctx context.Context) error {
 		_, err := queries.ReadQuery(ctx, address)
 		return err

@@ -3,13 +3,8 @@ package realtime
 import (
 	"context"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
-	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 )
-
-// Queries reads live queries for the hub. *runtime.Runtime implements it.
-type Queries interface{ topic.Queries }
 
 // needsQueryRead reports whether a scope shows a live query that must be read before the scope is answered. That is so unless the scope
 // shows the last result: another process may have rendered the page from newer rows.
@@ -21,7 +16,7 @@ func (p *page) needsQueryRead(r *request) bool {
 	if last := v.Topic.Latest(); last != nil && r.revision > 0 && last.Snapshot.Revision >= r.revision {
 		return false // a lazy scope continues from an earlier poll
 	}
-	if q, ok := p.hub.cfg.Queries.(interface{ QueryMayLackWrite(actors.Address) bool }); ok && q.QueryMayLackWrite(v.Topic.Actor) {
+	if p.hub.cfg.Source.QueryMayLackWrite(v.Topic.Actor) {
 		return true // this process has written since the last result (S2)
 	}
 	last := v.Topic.Latest()
@@ -35,7 +30,7 @@ func (p *page) answerAfterRead(r *request) {
 }
 
 func (p *page) readQuery(ctx context.Context, r *request) error {
-	_, err := p.hub.cfg.Queries.ReadQuery(ctx, r.token.Actor)
+	_, err := p.hub.cfg.Source.ReadQuery(ctx, r.token.Actor)
 	return err
 }
 

@@ -28,30 +28,23 @@ const (
 type checks struct {
 	alarm    alarms.Alarm[*page]
 	wanted   atomic.Int32 // checks since the running one began, including that one
-	unfollow func()       // ends followIdentity; may be nil
+	unfollow func()       // ends followIdentity; nil before that
 	lookups  preload.Log
 
 	mu              sync.Mutex // also orders each Hold and Release of the page's outbox
 	identityChanged time.Time  // the first change of the page's principal or session since the last check began, or zero
 }
 
-// identitySource is a Source that follows the rows of principals and sessions. *runtime.Runtime implements it.
-type identitySource interface {
-	FollowIdentity(principal, session string, changed func()) (stop func())
-}
-
 // followIdentity has the page checked after each change of its user or its session. It precedes the first subscribe, so none is missed.
 // The page gets nothing until that check has ended, because a slow component or rule can delay it.
 func (p *page) followIdentity() {
-	if source, ok := p.hub.cfg.Source.(identitySource); ok {
-		p.checks.unfollow = source.FollowIdentity(p.who.Principal, p.who.Session, func() {
-			p.checks.mu.Lock()
-			p.out.Hold()
-			p.checks.identityChanged = cmp.Or(p.checks.identityChanged, time.Now())
-			p.checks.mu.Unlock()
-			p.checkSoon()
-		})
-	}
+	p.checks.unfollow = p.hub.cfg.Source.FollowIdentity(p.who.Principal, p.who.Session, func() {
+		p.checks.mu.Lock()
+		p.out.Hold()
+		p.checks.identityChanged = cmp.Or(p.checks.identityChanged, time.Now())
+		p.checks.mu.Unlock()
+		p.checkSoon()
+	})
 }
 
 // startChecks plans the first regular check. Pages that came together are spread over the rounds.

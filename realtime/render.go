@@ -99,15 +99,10 @@ func (p *page) renderTarget(v *viewing, view *topic.View, at *topic.Target) (*to
 	return view.Own(v.ctx, v.Topic, at, p.viewer, p.issueTime())
 }
 
-// translator is a wire.Renderer whose group functions can read the language of a page. *views.Renderer implements it.
-type translator interface {
-	WithLanguage(ctx context.Context, language string) context.Context
-}
-
 // withLanguage returns the context for the group function of a component.
 func (h *Hub) withLanguage(ctx context.Context, language string) context.Context {
-	if t, ok := h.cfg.Renderer.(translator); ok && language != "" {
-		return t.WithLanguage(ctx, language)
+	if language != "" {
+		return h.cfg.Renderer.WithLanguage(ctx, language)
 	}
 	return ctx
 }

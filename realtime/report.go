@@ -13,9 +13,6 @@ import (
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 )
 
-// reportReceiver is a Source that shows the pages of its hubs to operators, as *runtime.Runtime does.
-type reportReceiver interface{ ReportPages(pagereport.Hub) }
-
 // reporter answers the questions of operators about the pages of a hub. It implements pagereport.Hub.
 type reporter struct{ *Hub }
 

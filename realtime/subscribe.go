@@ -31,7 +31,7 @@ func (p *page) command(text []byte, isText bool, run func(task func())) {
 		run(p.refuseFrame)
 	case cmd.Type != "sub":
 		run(func() { p.carryOut(cmd) })
-	case !p.closeIfOutdated(cmd):
+	default:
 		p.out.WaitForRoom()
 		admitted := p.hub.waitToAnswer(p)
 		run(func() { p.subscribe(cmd, admitted) })
@@ -236,10 +236,6 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 	}
 	var parts []topic.Part
 	for _, target := range r.token.Targets {
-		if target.Parent > 0 { //nolint:staticcheck // a program may seal tokens and compute versions itself
-			r.Version = ""
-			continue
-		}
 		component, ok := cfg.Renderer.Describe(r.token.Actor.Type, target)
 		if !ok {
 			p.closeOutdated(r.token, target.Component)
@@ -247,11 +243,9 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		}
 		parts = append(parts, topic.Part{Target: target, Component: component, Language: r.token.Language})
 	}
-	if current, changed := p.hub.changedParameters(r.token); changed {
+	// If another build wrote the parameters with other types, a renamed or added field would be zero, which often means "no filter".
+	if current := cfg.Renderer.Fingerprint(r.token.Actor.Type, r.token.Targets); current != r.token.Fingerprint {
 		p.closeOutdated(r.token, current)
-		return wire.Stale
-	}
-	if r.token.MayNest {
 		return wire.Stale
 	}
 	// A right that is withdrawn from here on ends the subscription, and the answer is not sent.

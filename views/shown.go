@@ -218,12 +218,11 @@ const maxUnsentRows = 10_000
 // sentForm is the request of an Outcome, indexed so that rendering the form again is linear in its fields.
 type sentForm struct {
 	*Outcome
-	shown     form.Shown
-	hasRecord bool // pages of release 8a89a38 have none
-	names     form.Names
-	arrived   map[form.Mark]bool // the fields of the record that were in the part of the request that was read
-	offsets   map[form.Mark]int
-	entries   map[[2]string]bool // names with each of their values
+	shown   form.Shown
+	names   form.Names
+	arrived map[form.Mark]bool // the fields of the record that were in the part of the request that was read
+	offsets map[form.Mark]int
+	entries map[[2]string]bool // names with each of their values
 
 	addedRow   string // the name of the row that this render adds, with a dot, or ""
 	unsentRows int    // rendered so far
@@ -243,7 +242,7 @@ func (f frame) sent() *sentForm {
 
 func newSentForm(o *Outcome) *sentForm {
 	s := &sentForm{Outcome: o, names: form.NamesOf(o.Values), arrived: map[form.Mark]bool{}, entries: map[[2]string]bool{}}
-	s.shown, s.hasRecord = form.ParseShown(o.Shown)
+	s.shown, _ = form.ParseShown(o.Shown) // a form without Field and Rows has no record
 	s.offsets = s.shown.Offsets()
 	refusedFile := fileMark(o.UnreadAfter)
 	for mark := range s.shown.Fields.All() {
@@ -276,15 +275,7 @@ func (s *sentForm) has(name, value string) bool { return s.entries[[2]string{nam
 
 // wasRead reports whether the form had a field and the server has read its place in the request. The field is then empty if it has no
 // value. The receiver may be nil.
-func (s *sentForm) wasRead(name string, mark form.Mark) bool {
-	switch {
-	case s == nil:
-		return false
-	case s.hasRecord:
-		return s.arrived[mark]
-	}
-	return s.UnreadAfter == "" && !s.isInAddedRow(name)
-}
+func (s *sentForm) wasRead(mark form.Mark) bool { return s != nil && s.arrived[mark] }
 
 func (s *sentForm) isInAddedRow(name string) bool {
 	return s.addedRow != "" && strings.HasPrefix(name, s.addedRow)

@@ -121,20 +121,6 @@ func TestS38_UnreadFieldsShowTheirValuesAndTheUserIsTold(t *testing.T) {
 	}
 }
 
-// Release 8a89a38 writes no record.
-func TestS38_FormWithoutARecordKeepsItsEntries(t *testing.T) {
-	content := func(ctx context.Context, put func(...any)) {
-		put(`<input type="file" name="photo">`)
-		details(ctx, put)
-	}
-	for _, record := range [][]string{nil, {"{"}} {
-		r := shop(t, views.Page{}, content).with(form.FieldShown, record...)
-		emptied := r.with("days").with("public").with("tags").with("lines.1.name")
-		wantRequest(t, "with a new row", shop(t, emptied.press("add:lines"), content), "lines.0.name=milk lines.2.name= photo= remark=hello size=b")
-		wantRequest(t, "after a file was too large", shop(t, r.cutAt("photo"), content).with("photo"), allDetails)
-	}
-}
-
 // goods shows the rows of a list, each with the fields that fields writes and with an input for the quantity.
 func goods[T any](items []T, fields func(row views.Row, item T) string) template {
 	return func(ctx context.Context, put func(...any)) {

@@ -286,7 +286,7 @@ func TestS41_TimeKeepsItsOffsetUntilTheUserChangesIt(t *testing.T) {
 	c.wantUnchanged(t, r.with("Time", "2026-10-25T09:00"))
 }
 
-// Release 8a89a38 ignores the record. A repeat that reaches it must have the same input.
+// Only a time that is ambiguous or optional depends on the record.
 func TestS41_RecordChangesNoOrdinaryInput(t *testing.T) {
 	for _, c := range allTrials(t, 7) {
 		if c.field == "MaybeTime" || strings.Contains(c.element, "datetime") && isAmbiguous(c.value) {

@@ -103,8 +103,12 @@ func TestRejectedFormShowsReasonAndEntries(t *testing.T) {
 		} {
 			w := post(t, h, "/cart/add", tc.entries+"&tags=x&tags=y%3Cb%3E&_ls_form="+id+"&_ls_key=k-"+url.QueryEscape(tc.entries), extra)
 			text := body(w)
-			if w.Code != 422 || !strings.Contains(w.Header().Get("Content-Type"), "text/html") || w.Header().Get("Cache-Control") != "private, no-store" {
-				t.Errorf("%s: %d %v, want 422, HTML, private, no-store", tc.entries, w.Code, w.Header())
+			kind, caching := "text/html", "private, no-store"
+			if extra["Lockstep-Action"] != "" {
+				kind, caching, text = "application/json", "no-store", replyOf(t, text).Page
+			}
+			if w.Code != 422 || !strings.Contains(w.Header().Get("Content-Type"), kind) || w.Header().Get("Cache-Control") != caching {
+				t.Errorf("%s: %d %v, want 422, %s, %s", tc.entries, w.Code, w.Header(), kind, caching)
 			}
 			_, form, _ := strings.Cut(text, `data-ls-form="`+id+`"`)
 			form, _, _ = strings.Cut(form, "</form>")
@@ -241,16 +245,12 @@ func TestActionErrorsHaveStatusCodeAndText(t *testing.T) {
 			}
 			typ := w.Header().Get("Content-Type")
 			switch kind {
-			case "program":
+			case "program", "page script":
 				var e struct {
 					Error struct{ Code, Message string }
 				}
 				if json.Unmarshal([]byte(text), &e) != nil || e.Error.Code != tc.code || e.Error.Message == "" {
-					t.Errorf("%v to a program: %s, want code %s", tc.err, text, tc.code)
-				}
-			case "page script":
-				if !strings.HasPrefix(typ, "text/plain") || strings.TrimSpace(text) == "" {
-					t.Errorf("%v to the page script: %s %s, want a sentence", tc.err, typ, text)
+					t.Errorf("%v to a %s: %s, want code %s", tc.err, kind, text, tc.code)
 				}
 			case "browser":
 				if !strings.HasPrefix(typ, "text/html") || !strings.Contains(text, "<h1>") {

@@ -93,9 +93,7 @@ func (p *post) goOn(status int, result any) {
 		writeJSON(p.w, status, answer)
 		return
 	}
-	if sender != oldScript || next != "" { // that script shows no message, and a later page must not
-		p.live.Flash(p.w, p.r, flash)
-	}
+	p.live.Flash(p.w, p.r, flash)
 	if sender != browser {
 		writeJSON(p.w, status, answer)
 		return

@@ -62,7 +62,7 @@ func TestS18_StayReturnsToThePageOfTheForm(t *testing.T) {
 		{"a Referer that is cut", hidden, "http://example.com/", page},
 		{"a proxy strips a prefix", hidden, "http://example.com/app" + page, "/app" + page},
 		{"after a refusal", afterRefusal, "http://example.com/app/join", "/app" + page},
-		{"a page of an earlier release", "", "http://example.com/old", "/old"},
+		{"a form without a key", "", "http://example.com/old", "/old"},
 		{"the Referer of another site", "", "http://other.example/old", "/"},
 		{"a path like another site", "", "http://example.com//other.example", "/"},
 	} {

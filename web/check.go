@@ -9,8 +9,8 @@ import (
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
-// checkType is the content type of a request for validation. Its body is that of a form. Servers of earlier releases refuse the type, so
-// they cannot take the request for a submit.
+// checkType is the content type of a request for validation. Its body is that of a form. A handler of the application that does not know the
+// type reads no form from it, so it cannot take the request for a submit.
 const checkType = "application/x-lockstep-check"
 
 // Check is a check of entries that can read the database. [CheckWith] makes one for Answer.Check.

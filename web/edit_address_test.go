@@ -2,7 +2,6 @@ package web_test
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"log/slog"
 	"net/http"
@@ -129,25 +128,6 @@ func TestE4_RelativeActionInAComponentWorksOnlyForItsActorAndIsLoggedOnce(t *tes
 }
 
 var hasRenderedPatronHere bool
-
-// Release 0.4 has made these tokens for the name "Ada", with a key of 32 ones.
-func TestU6_TokensOfTheReleaseBeforeStayValid(t *testing.T) {
-	for action, token := range map[string]string{
-		"/patrons/1": "WMcTdij_oOyG.o5r-7X0z~PjkZekHZ1stsOYBARhu1kxH1CgDBSboT_njzDxbEuglkCZKCzjDXu5zzbJ_qX7z_yG0_poGgT0vd8wg",
-		"":           "Pqne2hAEydKU.o5r-7X0z~_f5jQ3AWn3ZQ25dA3twMCOn6cGTCYgdUmmOAk8aUUD4SODhaSJr68WWB95sbwt31gI-NJr9gXtywvVg",
-		"edit":       "YRqP6cvwPQhX.o5r-7X0z~TESHjncCDK4MnoEfgNFyivszrpS6H_zMCQt9EDXr3pQnyI9acmPrgPx9CXEu6jn4tZ_c1fCn37Lu-KE",
-	} {
-		s := newEditSite(t, patron{Name: "Ada"}, nameAndEmail)
-		s.action = action
-		s.restart(web.Config{Keys: [][]byte{bytes.Repeat([]byte{1}, 32)}})
-		tab := s.openAt("/patrons/1/", cmp.Or(strings.Replace(action, "edit", "/patrons/1/edit", 1), "/patrons/1/"))
-		if stored, _, _ := strings.Cut(token, "."); stored != tab.storedPart("name") {
-			t.Errorf("action %q: an open page would take the token %s for another stored value", action, tab.values.Get("_ls_base:name"))
-		}
-		tab.set("_ls_base:name", token).set("name", "Bea").submit(303)
-		s.want(patron{Name: "Bea"})
-	}
-}
 
 // The route is /patrons/{id}/{slug}, and the slug means nothing. Only record 1 shows its notes to the visitor.
 func TestE4_PageWithEncodedDotsSealsNothingForAnotherRecord(t *testing.T) {

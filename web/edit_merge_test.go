@@ -163,7 +163,7 @@ func TestE2_CellsAndRowsOfAnUpdateAreNoEntries(t *testing.T) {
 	updated().set("loans.1.title", "Mine").submit(422, "<q>Theirs</q>")
 	tab, old := updated().set("loans.1.fee", "9"), updated().set("loans.1.fee", "9").set("_ls_shows:loans")
 	s.setLoans(loanA, loanB)
-	old.set("loans.0.title", "C2") // a client of release 0.6 does not say what it shows
+	old.set("loans.0.title", "C2") // this request does not say what it shows
 	tab.submit(303)
 	s.want(withLoans(loanA, withFee(loanB, 9)))
 	old.submit(422, "Someone else has saved: <q>")

@@ -158,11 +158,6 @@ func (l *Live) fail(w http.ResponseWriter, r *http.Request, err error) {
 	switch senderOf(r) {
 	case program, pageScript:
 		writeJSON(w, why.Status, refusalBody{Error: why.body()})
-	case oldScript:
-		h.Set("Content-Type", "text/plain; charset=utf-8")
-		h.Set("X-Content-Type-Options", "nosniff")
-		w.WriteHeader(why.Status)
-		_, _ = fmt.Fprintln(w, why.whole()) // the client may have left
 	default:
 		l.writeErrorPage(w, r, why)
 	}
@@ -204,17 +199,14 @@ type sender int
 const (
 	browser    sender = iota // shows the response as a page
 	pageScript               // the library's script in a page, which sends forms
-	oldScript                // that script in a page of the release 88dba65, which expects a page or text for an error
 	program                  // sends or accepts JSON only
 )
 
 func senderOf(r *http.Request) sender {
-	accept, isScript := r.Header.Get("Accept"), r.Header.Get("Lockstep-Action") == "1"
+	accept := r.Header.Get("Accept")
 	switch {
-	case isScript && r.Header.Get(headerPage) != "":
+	case r.Header.Get("Lockstep-Action") == "1":
 		return pageScript
-	case isScript:
-		return oldScript
 	case isJSON(r), strings.Contains(accept, jsonType) && !strings.Contains(accept, "text/html"):
 		return program
 	}

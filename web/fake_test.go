@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"strconv"
 	"strings"
 	"sync"
@@ -18,16 +19,18 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/internal/form/formreport"
+	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 	"github.com/lockstep-go/lockstep/web"
 )
 
 // fakeRuntime is a runtime in memory. It handles each message within AskCall and remembers the outcome by idempotency key.
 type fakeRuntime struct {
-	realtime.Queries // nil: there are no live queries
+	web.Runtime // nil: it has no live queries, tables or presence
 
 	types []actors.AnyType
+	forms formreport.Registry
 
 	mu        sync.Mutex
 	instances map[actors.Address]*instance
@@ -377,3 +380,24 @@ func body(w *httptest.ResponseRecorder) string {
 }
 
 func (*fakeRuntime) IsQuery(string) bool { return false }
+
+func (*fakeRuntime) SingleOwner() bool                                   { return false }
+func (*fakeRuntime) ReportPages(pagereport.Hub)                          {}
+func (f *fakeRuntime) ReportForms() *formreport.Registry                 { return &f.forms }
+func (*fakeRuntime) CheckTx(reflect.Type) error                          { return errors.ErrUnsupported }
+func (*fakeRuntime) FollowIdentity(string, string, func()) (stop func()) { return func() {} }
+
+func (f *fakeRuntime) MayMessage(ctx context.Context, r actors.Request) error {
+	return f.allowed(ctx, r)
+}
+
+func (f *fakeRuntime) FindKey(_ context.Context, c actors.Call) (isUsed, isEqual bool, err error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	i := f.instances[actors.Address{Type: c.Type, ID: c.ID}]
+	if i == nil {
+		return false, false, nil
+	}
+	before, isUsed := i.keys[c.IdempotencyKey]
+	return isUsed, isUsed && before.call.Operation == c.Operation && string(before.call.Arguments) == string(c.Arguments), nil
+}

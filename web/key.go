@@ -18,8 +18,8 @@ import (
 	"github.com/lockstep-go/lockstep/views"
 )
 
-// A key belongs to the person (S35). What the database stores is a hash that includes a session, because release 8a89a38 computes that and can
-// run beside this build. So a repeat after another sign-in must find the first session. The key of a form carries it, sealed. For other
+// A key belongs to the person (S35). What the database stores is a hash that includes a session, because the stored keys of all releases
+// do. So a repeat after another sign-in must find the first session. The key of a form carries it, sealed. For other
 // keys, and without Config.Keys, the database remembers it.
 
 // keyScoper is a performer that knows what its keys are for.
@@ -112,7 +112,7 @@ func (p *post) otherKey() string {
 	switch {
 	case p.keys.keyScope(p.r) == "":
 		return ""
-	case who.first().Session != who.now.Session: // by a process of 8a89a38, which knows only the present session
+	case who.first().Session != who.now.Session: // by a process that cannot open the seal, and knows only the present session
 		return p.keysOf(who.now).Submit
 	case who.now.Principal != "" && who.sealed.Principal == "" && key.User == "" && key.IsRandom: // before the visitor signed in
 		return p.keysOf(who.sealed).Submit
@@ -158,8 +158,8 @@ func (p *post) keysOf(who Identity) storedKeys {
 // a commit. It stores nothing for a visitor who has passed neither the policy nor, with a file, the fileGate.
 func (p *post) firstKeys(sender Identity) (storedKeys, error) {
 	keys := p.keysOf(sender)
-	db, ok := p.live.rt.(rowWriter)
-	if !ok || db.CheckTx(reflect.TypeFor[*sql.Tx]()) != nil {
+	db := p.live.rt
+	if db.CheckTx(reflect.TypeFor[*sql.Tx]()) != nil {
 		return keys, nil
 	}
 	mayStore := p.isAllowed || len(p.attached.files) > 0

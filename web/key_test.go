@@ -288,10 +288,9 @@ func TestS44_OnlyTheScriptIsToldOfARepeat(t *testing.T) {
 	s, ada := newTicketSite(t, "sqlite"), as("ada", "1")
 	for _, path := range ticketPaths {
 		for sender, h := range map[string]header{
-			"script":     ada,
-			"old script": with(ada, "Lockstep-Page", ""),
-			"browser":    withoutScript(ada),
-			"program":    with(withoutScript(ada), "Accept", "application/json"),
+			"script":  ada,
+			"browser": withoutScript(ada),
+			"program": with(withoutScript(ada), "Accept", "application/json"),
 		} {
 			values := s.newForm(ada)
 			first, repeat := s.send(path, values, h), s.send(path, values, h)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"reflect"
 	"strings"
 	"sync"
 	"time"
@@ -17,27 +18,50 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/executable"
+	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/origin"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/internal/uploads"
 )
 
-// Runtime is the part of the actor runtime that this package uses. *runtime.Runtime implements it.
+// Runtime is the actor runtime as this package uses it. *runtime.Runtime implements it. A type that wraps a runtime embeds it or this
+// interface, which has further methods for Lockstep's own packages.
 type Runtime interface {
 	actors.Client
-	realtime.Source
-	realtime.Queries
 	// Run handles messages until ctx ends, and returns after it has released its actors.
 	Run(ctx context.Context) error
 	// Ready reports whether Run handles messages.
 	Ready() bool
 	// Definition returns the actor type or the live query with a name, or nil.
 	Definition(typ string) *actors.Definition
+	// Revoke is [Live.Revoke].
+	Revoke(ctx context.Context, r actors.Revocation) error
+
+	engine
+}
+
+// engine has the methods of a Runtime that applications do not call. Package runtime describes them.
+type engine interface {
+	realtime.Source
+	SingleOwner() bool
+
+	// For forms.
+	MayMessage(ctx context.Context, r actors.Request) error
+	FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual bool, err error)
+	CheckTx(tx reflect.Type) error
+	WriteRows(ctx context.Context, w store.RowsWrite) (store.Written, error)
+	ReportForms() *formreport.Registry
+
+	// For presence.
+	Presence() store.Presence
+	AddQueries(group runtime.QueryGroup) error
 }
 
 // Identity identifies the visitor who sent a request. Its fields are Principal (the user who has signed in), Session (this sign-in, or the
@@ -137,11 +161,6 @@ type Config struct {
 	// 1 MB. The limit is at least twice what the tags of the input allow. If it is reached, the visitor's uploads that are an hour old are deleted.
 	MaxUnusedBytes int64
 
-	// TokenGrace is the age at which a page's token is refused. If it is set, it replaces TokenAge.
-	//
-	// Deprecated: Use TokenAge.
-	TokenGrace time.Duration
-
 	// Durations and limits of the hub. A negative duration disables the feature.
 	Heartbeat  time.Duration // between two pings of a connection, 15 s
 	WriteStall time.Duration // after which a connection is closed if the client reads nothing, 10 s
@@ -213,9 +232,9 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	if cfg.Files != nil {
 		l.uploads = uploads.New(cfg.Files, cfg.Keys, cmp.Or(cfg.FileAge, 24*time.Hour), l.log)
 	}
-	l.sealer, errs[3] = wire.NewSealer(cfg.Keys, cmp.Or(cfg.TokenGrace, cfg.TokenAge))
-	if cfg.TokenAge < 0 || cfg.TokenGrace < 0 || cfg.Shutdown < 0 || cfg.MaxBody < 0 || cfg.FileAge < 0 {
-		errs[5] = errors.New("Config.TokenAge, TokenGrace, FileAge, Shutdown and MaxBody must not be negative")
+	l.sealer, errs[3] = wire.NewSealer(cfg.Keys, cfg.TokenAge)
+	if cfg.TokenAge < 0 || cfg.Shutdown < 0 || cfg.MaxBody < 0 || cfg.FileAge < 0 {
+		errs[5] = errors.New("Config.TokenAge, FileAge, Shutdown and MaxBody must not be negative")
 	}
 	if cfg.MaxValues < 0 || cfg.MaxNameBytes < 0 || cfg.MaxChecks < 0 || cfg.MaxUnusedBytes < 0 {
 		errs[6] = errors.New("Config.MaxValues, MaxNameBytes, MaxChecks and MaxUnusedBytes must not be negative")
@@ -245,11 +264,11 @@ func (l *Live) makeHub() (err error) {
 		return err
 	}
 	compare := l.cfg.Compare
-	if owner, ok := l.rt.(interface{ SingleOwner() bool }); ok && owner.SingleOwner() {
+	if l.rt.SingleOwner() {
 		compare = cmp.Or(compare, -1) // every commit is this process's own
 	}
 	l.hub, err = realtime.New(realtime.Config{
-		Source: l.rt, Queries: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
+		Source: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
 		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
 		Subscribe: l.cfg.Subscribe, Origins: l.cfg.Origins, Logger: l.log,
 		Heartbeat: l.cfg.Heartbeat, WriteStall: l.cfg.WriteStall, Recheck: l.cfg.Recheck, Compare: compare,

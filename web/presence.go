@@ -19,12 +19,6 @@ import (
 // maxPresent limits the rows that are read of one place.
 const maxPresent = 10_000
 
-// presenceRuntime is what a Runtime also needs if Config.Person is set.
-type presenceRuntime interface {
-	Presence() store.Presence
-	AddQueries(runtime.QueryGroup) error
-}
-
 // visitors connects pages, the hub and the tracker. It implements views.Visitors and realtime.Presence.
 type visitors struct {
 	live    *Live
@@ -34,12 +28,8 @@ type visitors struct {
 
 // newVisitors adds the query of presence to the runtime.
 func newVisitors(l *Live) (*visitors, error) {
-	rt, ok := l.rt.(presenceRuntime)
-	if !ok {
-		return nil, fmt.Errorf("Config.Person needs a *runtime.Runtime or a type that embeds one, not a %T", l.rt)
-	}
-	v := &visitors{live: l, store: rt.Presence(), tracker: presence.New(rt.Presence(), l.log)}
-	return v, rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{views.PresenceQuery()}, Source: v})
+	v := &visitors{live: l, store: l.rt.Presence(), tracker: presence.New(l.rt.Presence(), l.log)}
+	return v, l.rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{views.PresenceQuery()}, Source: v})
 }
 
 // IsPlace implements realtime.Presence.

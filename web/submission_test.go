@@ -155,19 +155,6 @@ func TestS33_DeniedVisitorGetsTheReasonsAndTheLogNamesThePolicy(t *testing.T) {
 	}
 }
 
-func TestS33_WrapperOfTheRuntimeGuardsThePageToo(t *testing.T) {
-	s := newTicketSite(t, "sqlite")
-	s.serve(struct{ web.Runtime }{s.rt.Runtime})
-	for user, isAllowed := range map[string]bool{"ada": true, "mallory": false} {
-		h := withoutScript(as(user, "1"))
-		if w := s.send("/action", url.Values{"zzz": {"1"}}, h); w.Code != 422 || strings.Contains(w.Body.String(), secretOfPage) != isAllowed {
-			t.Errorf("%s gets %d %s", user, w.Code, w.Body)
-		}
-		s.send("/action", url.Values{"text": {user}}, h)
-	}
-	s.wantStored(1, 0)
-}
-
 func TestS3_SubmitAsksThePolicyOnce(t *testing.T) {
 	s := newTicketSite(t, "sqlite")
 	for _, path := range ticketPaths {

@@ -31,21 +31,10 @@ type FormMetrics interface {
 // patience is the wait after which a request has failed if its visitor leaves. A proxy or a browser may give up before the server does.
 const patience = 4 * time.Second
 
-// formReporter is a Runtime that shows forms to operators. *runtime.Runtime is one.
-type formReporter interface{ ReportForms() *formreport.Registry }
-
-// formRegistry returns where forms are recorded. If the Runtime has no such place, the records are not read.
-func (l *Live) formRegistry() *formreport.Registry {
-	if rt, ok := l.rt.(formReporter); ok {
-		return rt.ReportForms()
-	}
-	return &formreport.Registry{}
-}
-
 // watched returns the handler of a form. It records each request for operators and metrics.
 func (e *route) watched(name string, serve http.HandlerFunc) http.HandlerFunc {
 	l := e.live
-	registry := l.formRegistry()
+	registry := l.rt.ReportForms()
 	form := registry.Form(name)
 	if e.hasFiles {
 		registry.Files.AddForm(name)
@@ -153,7 +142,7 @@ func (b watchedBody) Read(p []byte) (int, error) {
 // reportFileStore lets the runtime test Config.Files.
 func (l *Live) reportFileStore() {
 	if l.cfg.Files != nil {
-		l.formRegistry().Files.Add(testedStore{l.cfg.Files})
+		l.rt.ReportForms().Files.Add(testedStore{l.cfg.Files})
 	}
 }
 

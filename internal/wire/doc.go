@@ -14,8 +14,7 @@
 //
 // After [Stale], the client loads the page's address once for all scopes, and takes them from that copy. If those tokens are refused too, the
 // user has changed since the page connected, so the client connects again with the newest cookies, at most twice. A scope is gone if the copy
-// lacks it or has another language, or if no connection accepts it. A redirect, 401 or 403 makes it denied. Tokens of release 0.2 are stale
-// because they can name a value inside a component.
+// lacks it or has another language, or if no connection accepts it. A redirect, 401 or 403 makes it denied.
 //
 // # Revisions
 //

@@ -62,27 +62,6 @@ type Command struct {
 
 	// Deflate reports that the client of a WebSocket can inflate frames, which then may come as binary messages.
 	Deflate bool `json:"deflate,omitempty"`
-
-	// Token makes a sub without Scopes subscribe the one scope that Scope names. ParseCommand then sets Scopes.
-	//
-	// Deprecated: Use Scopes.
-	Token string `json:"token,omitempty"`
-	// More has the tokens of nested targets.
-	//
-	// Deprecated: It has no effect. The hub finds nested targets when it renders.
-	More []string `json:"more,omitempty"`
-	// First reports that the scope shows what the page was loaded with.
-	//
-	// Deprecated: Use Subscribe.Version. Without it the answer has all HTML.
-	First bool `json:"first,omitempty"`
-	// Instance is the instance that the scope shows.
-	//
-	// Deprecated: Use Subscribe.Version. Without it the answer has all HTML.
-	Instance string `json:"i,omitempty"`
-	// Revision is the revision that the scope shows.
-	//
-	// Deprecated: Use Subscribe.Version. Without it the answer has all HTML.
-	Revision Revision `json:"r,omitempty"`
 }
 
 // Subscribe asks for one scope of a page.
@@ -119,7 +98,6 @@ func ParseCommand(text []byte) (Command, error) {
 	case "do":
 		valid = validScope(c.Scope) && activity.MatchString(c.Doing)
 	case "sub":
-		c.fillScopes()
 		valid = len(c.Scopes) > 0
 		for _, s := range c.Scopes {
 			valid = valid && validScope(s.Scope)

@@ -14,6 +14,10 @@ type Renderer interface {
 	// Render renders a target from a snapshot. Only PerViewer components see values of ctx. If the state is newer than the code,
 	// the error wraps *actors.StateTooNew.
 	Render(ctx context.Context, r RenderRequest) (Fragment, error)
+	// Fingerprint returns the Token.Fingerprint that this build gives targets that Describe knows.
+	Fingerprint(typ string, targets []Target) string
+	// WithLanguage returns the context in which the Group function of a component can read the language of a page.
+	WithLanguage(ctx context.Context, language string) context.Context
 }
 
 // Audience is the set of viewers who may receive the same HTML of a component.
@@ -62,12 +66,6 @@ type Fragment struct {
 	// Refused names what the Query policy refused while a PerViewer component was rendered. Nested also lists the targets that are
 	// empty for this reason.
 	Refused []string
-
-	// Emptied has the names of the shared components inside a PerViewer component that are empty, because they contain something that
-	// the Query policy refused.
-	//
-	// Deprecated: The hub does not read it, and package views does not set it.
-	Emptied []string
 }
 
 // Empty returns the HTML of a target that shows nothing now, or that the viewer may not see.

@@ -40,7 +40,7 @@ type Token struct {
 	Issued  time.Time // in seconds
 
 	// Fingerprint identifies the Go types of the parameters in Actor.ID and Targets, in the build that encoded them. It is "" if there are
-	// no parameters, and in tokens of release 0.2.
+	// no parameters.
 	Fingerprint string
 
 	// Language is that of the page, in which the hub renders its updates. It contains no NUL.
@@ -51,10 +51,6 @@ type Token struct {
 
 	// Lazy is set if nothing else on the page may wait for the actor. It is ignored together with MustExist.
 	Lazy bool
-
-	// MayNest is set in tokens of release 0.2. Their targets can include a value that stood behind an if inside a component, so the hub
-	// refuses them as stale.
-	MayNest bool
 
 	// For operators. Both are zero if the object was rendered as part of an update.
 	Page  PageID
@@ -149,11 +145,6 @@ type PageTooLarge struct {
 	What       string // what there is too much of, in the plural
 	Count, Max int
 	Advice     string
-
-	// The size of the token, if the error is about one object. Bytes is 0 if there are too many targets.
-	//
-	// Deprecated: Use What, Count and Max.
-	Targets, MaxTargets, Bytes, MaxBytes int `json:"-"`
 }
 
 func (e *PageTooLarge) Error() string {
@@ -184,15 +175,14 @@ func (s *Sealer) SealStable(t Token, variant string) (string, error) {
 
 func (s *Sealer) seal(t Token, fillNonce func(nonce, plain []byte)) (string, error) {
 	if len(t.Targets) > MaxTargets {
-		return "", tooLarge("components in one object", len(t.Targets), MaxTargets).withTokenSize(len(t.Targets), 0, MaxTokenBytes)
+		return "", tooLarge("components in one object", len(t.Targets), MaxTargets)
 	}
 	if t.Issued.IsZero() {
 		t.Issued = time.Now()
 	}
 	plain := appendToken(append(make([]byte, 0, 160), stored), t)
 	if len(plain) > MaxInflated {
-		return "", tooLarge("bytes of keys and parameters in one object", len(plain), MaxInflated).
-			withTokenSize(len(t.Targets), len(plain), MaxInflated)
+		return "", tooLarge("bytes of keys and parameters in one object", len(plain), MaxInflated)
 	}
 	if len(plain) > deflateFrom {
 		plain = deflate(plain[1:])
@@ -200,21 +190,18 @@ func (s *Sealer) seal(t Token, fillNonce func(nonce, plain []byte)) (string, err
 	key := s.keys[0]
 	sealed := make([]byte, chacha20poly1305.NonceSizeX, chacha20poly1305.NonceSizeX+len(plain)+chacha20poly1305.Overhead)
 	fillNonce(sealed, plain)
-	if !t.MayNest {
-		copy(sealed, flatMark)
-	}
+	copy(sealed, flatMark)
 	sealed = key.aead.Seal(sealed, sealed, plain, nil)
 	var buf [320]byte
 	text := string(spelling.AppendEncode(append(append(buf[:0], key.id...), '.'), sealed))
 	if len(text) > MaxTokenBytes {
-		return "", tooLarge("bytes of compressed keys and parameters in one object", len(text), MaxTokenBytes).
-			withTokenSize(len(t.Targets), len(text), MaxTokenBytes)
+		return "", tooLarge("bytes of compressed keys and parameters in one object", len(text), MaxTokenBytes)
 	}
 	return text, nil
 }
 
-// flatMark begins the nonce of a token whose targets all stand directly in their Object. Release 88dba65 can still open such a token
-// during a deploy. The other 16 bytes of the nonce are random, or a keyed hash.
+// flatMark begins the nonce of each token. It names the format, in which all targets stand directly in their Object. Release 0.7 refuses a
+// token without it. The other 16 bytes of the nonce are random, or a keyed hash.
 const flatMark = "flat\x00\x00\x00\x01"
 
 // spelling is strict, so that a token can be written in one way only.
@@ -245,9 +232,9 @@ func (s *Sealer) Open(text string) (Token, error) {
 // Ages reports whether a page should get a new token, because this one has reached half of its age.
 func (s *Sealer) Ages(t Token) bool { return time.Since(t.Issued) > s.age/2 }
 
-func (k sealKey) open(encoded string) (t Token, err error) {
+func (k sealKey) open(encoded string) (Token, error) {
 	sealed, err := spelling.DecodeString(encoded)
-	if err != nil || len(sealed) < chacha20poly1305.NonceSizeX {
+	if err != nil || len(sealed) < chacha20poly1305.NonceSizeX || !bytes.HasPrefix(sealed, []byte(flatMark)) {
 		return Token{}, ErrBadToken
 	}
 	nonce, rest := sealed[:chacha20poly1305.NonceSizeX], sealed[chacha20poly1305.NonceSizeX:]
@@ -263,9 +250,7 @@ func (k sealKey) open(encoded string) (t Token, err error) {
 			return Token{}, err
 		}
 	}
-	t, err = readToken(content)
-	t.MayNest = !bytes.HasPrefix(nonce, []byte(flatMark))
-	return t, err
+	return readToken(content)
 }
 
 // The first byte of a token's content is one of these: the rest is stored as it is, or compressed. Small contents are not: inflating them would take half
@@ -316,13 +301,11 @@ func (i *inflater) inflate(packed []byte) ([]byte, error) {
 	return i.text.Bytes(), nil
 }
 
-// separator stands between the viewer, the fingerprint, the language and mustExistMark, which share a field. Release 88dba65 knows only
-// the viewer and could not honor the others. It takes a token that has one of them for that of another viewer and refuses it as stale, so
-// the page continues with a fresh copy after a rollback.
+// separator stands between the viewer, the fingerprint, the language and mustExistMark, which share a field. Release 0.7 reads them there.
 const (
 	separator     = "\x00"
 	mustExistMark = "!"
-	lazyMark      = "~" // in place of mustExistMark; release 8a89a38 ignores it, and answers the scope like any other
+	lazyMark      = "~" // in place of mustExistMark
 )
 
 // viewerField returns the field that begins with the viewer. Empty parts at its end are left out.
@@ -360,7 +343,7 @@ func appendToken(to []byte, t Token) []byte {
 		to = appendField(to, target.Component)
 		to = appendField(to, target.Key)
 		to = appendField(to, target.Params)
-		to = binary.AppendUvarint(to, uint64(target.Parent))
+		to = append(to, 0) // release 0.7 reads a number after each target
 	}
 	return to
 }
@@ -382,10 +365,8 @@ func readToken(text []byte) (t Token, err error) {
 	}
 	t.Targets = make([]Target, count)
 	for i := range t.Targets {
-		t.Targets[i] = Target{Component: string(r.field()), Key: string(r.field()), Params: bytes.Clone(r.field()), Parent: int(r.number())}
-		if t.Targets[i].Parent > i {
-			r.failed = true // a parent comes before what it contains
-		}
+		t.Targets[i] = Target{Component: string(r.field()), Key: string(r.field()), Params: bytes.Clone(r.field())}
+		r.number() // always 0
 	}
 	if r.failed || len(r.text) > 0 {
 		return Token{}, ErrBadToken

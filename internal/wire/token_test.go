@@ -51,7 +51,7 @@ func TestStableTokensShareANonceOnlyIfTheyAreEqual(t *testing.T) {
 	} {
 		for _, variant := range []string{"", "other"} {
 			text, _ := s.SealStable(token, variant)
-			if opened, err := s.Open(text); err != nil || opened.Viewer != token.Viewer || opened.MayNest {
+			if opened, err := s.Open(text); err != nil || opened.Viewer != token.Viewer {
 				t.Fatalf("opened %+v, %v", opened, err)
 			}
 			nonce := text[9:41] // after the id of the key
@@ -71,7 +71,7 @@ func TestC8_OpenReturnsWhatWasSealed(t *testing.T) {
 			t.Fatal(err)
 		}
 		want := wire.Token{Actor: actors.Address{Type: "cart", ID: text}, Viewer: "v", Issued: time.Unix(time.Now().Unix(), 0),
-			Targets: []wire.Target{{Component: "c", Key: text, Params: params}, {Component: "=n", Params: json.RawMessage(`{"p":"<&>` + "\u2028" + `"}`), Parent: 1}}}
+			Targets: []wire.Target{{Component: "c", Key: text, Params: params}, {Component: "=n", Params: json.RawMessage(`{"p":"<&>` + "\u2028" + `"}`)}}}
 		for range 2 { // the second time it is large enough to be compressed
 			got, err := s.Open(seal(t, s, want))
 			if err != nil || !reflect.DeepEqual(got, want) {

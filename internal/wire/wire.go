@@ -32,12 +32,6 @@ type Target struct {
 	Component string          // the component's name, or "=" and the name of the observable
 	Key       string          // of a keyed component
 	Params    json.RawMessage // of a keyed component, as the server encoded them
-
-	// Parent is 1 + the index in Token.Targets of the target whose HTML contains this one, or 0.
-	//
-	// Deprecated: What stands inside a component is part of that component's HTML. The hub does not follow a target with a Parent, and
-	// answers its scope with all HTML.
-	Parent int
 }
 
 // Name returns the target's name in a page: 22 characters of a hash of actor, component, key and parameters. It reveals none of

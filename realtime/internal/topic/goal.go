@@ -17,12 +17,6 @@ type Goal struct {
 	none   bool // the live query could not be read yet
 }
 
-// changedQueries is implemented by Queries that can tell without a read which results are current.
-type changedQueries interface {
-	// ChangedQueries returns the live queries whose followers may lack a commit from before the call.
-	ChangedQueries(ctx context.Context, of []actors.Address) ([]actors.Address, error)
-}
-
 // ReadGoals returns a goal for each topic, from reads that begin after the call. Of actors it reads only the revisions.
 func (ts *Topics) ReadGoals(ctx context.Context, topics []*Topic) ([]Goal, error) {
 	var ofActors []*Topic
@@ -63,15 +57,17 @@ func (ts *Topics) ReadGoals(ctx context.Context, topics []*Topic) ([]Goal, error
 }
 
 // readChanged reads the live queries that may have changed. Their topics receive the results.
-func (ts *Topics) readChanged(ctx context.Context, queries []actors.Address) (err error) {
-	if q, ok := ts.cfg.Queries.(changedQueries); ok && len(queries) > 0 {
-		if queries, err = q.ChangedQueries(ctx, queries); err != nil {
-			return err
-		}
+func (ts *Topics) readChanged(ctx context.Context, queries []actors.Address) error {
+	if len(queries) == 0 {
+		return ctx.Err()
+	}
+	queries, err := ts.cfg.Source.ChangedQueries(ctx, queries)
+	if err != nil {
+		return err
 	}
 	var reads sync.WaitGroup
 	for _, a := range queries {
-		reads.Go(func() { _, _ = ts.cfg.Queries.ReadQuery(ctx, a) }) // after a failure, its pages are told that they are behind
+		reads.Go(func() { _, _ = ts.cfg.Source.ReadQuery(ctx, a) }) // after a failure, its pages are told that they are behind
 	}
 	reads.Wait()
 	return ctx.Err()

@@ -35,7 +35,7 @@ func (ts *Topics) Walk(visit func(Page, Status)) {
 // finding returns what delays all pages of the topic.
 func (t *Topic) finding(now time.Time) pagereport.Finding {
 	if t.isQuery {
-		if f := t.topics.cfg.Queries.QueryFinding(t.Actor); f.Cause != "" {
+		if f := t.topics.cfg.Source.QueryFinding(t.Actor); f.Cause != "" {
 			return f
 		}
 	}

@@ -14,8 +14,10 @@ import (
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 )
 
-// Source reads committed state.
+// Source reads committed state and live queries.
 type Source interface {
+	Queries
+
 	// Snapshots returns the committed state of actors, in their order.
 	Snapshots(ctx context.Context, of []actors.Address) ([]actors.Snapshot, error)
 	// Stamps returns, for each actor, the stamp of its last broadcast and the revision of its state.
@@ -37,7 +39,6 @@ type Metrics interface {
 // Config is what topics need of their hub.
 type Config struct {
 	Source    Source
-	Queries   Queries // may be nil
 	Renderer  wire.Renderer
 	Logger    *slog.Logger
 	Metrics   Metrics
