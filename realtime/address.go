@@ -17,7 +17,7 @@ import (
 // Use AddressBehind if a proxy has a public address, as those of a CDN do, or if visitors with private addresses cannot be trusted.
 func ClientAddress(r *http.Request) string { return visitorAddress(r, isInternal) }
 
-// AddressBehind returns a function for Config.Address. It is like ClientAddress, but only addresses in these networks are proxies.
+// AddressBehind returns a function for web.Config.Address. It is like ClientAddress, but only addresses in these networks are proxies.
 // Without any, X-Forwarded-For is ignored.
 func AddressBehind(proxies ...netip.Prefix) func(*http.Request) string {
 	proxies = slices.Clone(proxies)

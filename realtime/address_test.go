@@ -57,3 +57,31 @@ func TestAddressBehindTrustsOnlyTheListedProxies(t *testing.T) {
 		t.Errorf("without proxies: %q, want the address of the connection", got)
 	}
 }
+
+func TestClientAddress(t *testing.T) {
+	for _, c := range []struct {
+		remote    string
+		forwarded []string
+		want      string
+	}{
+		{"203.0.113.7:1234", nil, "203.0.113.7"},
+		{"203.0.113.7:1234", []string{"198.51.100.1"}, "203.0.113.7"}, // a visitor can send this header
+		{"10.0.0.2:1234", []string{"198.51.100.1"}, "198.51.100.1"},
+		{"127.0.0.1:1234", []string{"6.6.6.6, 198.51.100.1"}, "198.51.100.1"}, // the proxy appends what it saw
+		{"127.0.0.1:1234", []string{"6.6.6.6", "198.51.100.1"}, "198.51.100.1"},
+		{"[::1]:1234", []string{"2001:db8:1:2:3:4:5:6"}, "2001:db8:1:2::/64"},
+		{"[2001:db8:1:2:3:4:5:6]:1234", nil, "2001:db8:1:2::/64"},
+		{"[2001:db8:1:2::ffff]:1234", nil, "2001:db8:1:2::/64"},
+		{"[::ffff:203.0.113.7]:1234", nil, "203.0.113.7"},
+		{"[::ffff:10.0.0.2]:1234", []string{"::ffff:198.51.100.1"}, "198.51.100.1"},
+		{"10.0.0.2:1234", nil, ""},
+		{"10.0.0.2:1234", []string{"unknown"}, ""},
+		{"10.0.0.2:1234", []string{""}, ""},
+		{"@", nil, ""}, // a Unix socket
+	} {
+		r := &http.Request{RemoteAddr: c.remote, Header: http.Header{"X-Forwarded-For": c.forwarded}}
+		if got := realtime.ClientAddress(r); got != c.want {
+			t.Errorf("from %s, X-Forwarded-For %q: %q, want %q", c.remote, c.forwarded, got, c.want)
+		}
+	}
+}

@@ -3,7 +3,7 @@ package realtime
 import (
 	"context"
 
-	"github.com/lockstep-go/lockstep/realtime/internal/preload"
+	"github.com/lockstep-go/lockstep/internal/hub/preload"
 )
 
 // Lookup reads something that access rules need, such as a user or a membership, so that the regular checks of many open pages share one

@@ -2,9 +2,9 @@ package realtime
 
 import "time"
 
-// Metrics receives a hub's figures. Package metrics has an implementation for Prometheus. The methods are called concurrently, and some
-// while the hub holds locks, so they return immediately. Names and labels are those listed here and names in the program's code, never
-// ids.
+// Metrics receives the figures of open pages, in web.Config.Metrics. Package metrics has an implementation for Prometheus. The methods
+// are called concurrently, and some while the hub holds locks, so they return immediately. Names and labels are those listed here and names
+// in the program's code, never ids.
 type Metrics interface {
 	// Gauge changes the current value of a gauge by delta.
 	Gauge(name string, delta int)
@@ -28,7 +28,7 @@ const (
 	CountBytes       = "bytes"       // sent, after compression
 	CountConflated   = "conflated"   // updates that a newer one replaced before they were sent
 	CountClosed      = "closed"      // connections that the hub closed or refused, by a Closed constant
-	CountRefused     = "refused"     // scopes that were refused or ended, by wire.Reason. Many "later" are a reconnect storm
+	CountRefused     = "refused"     // scopes that were refused or ended, by reason. Many "later" are a reconnect storm
 	CountGaps        = "gaps"        // missing broadcasts, by how they were found: "news", "comparison", or "silent" (another build)
 	CountDenied      = "denied"      // rights that had been withdrawn, by when this was found: "recheck" or "render"
 	CountRevocations = "revocations" // by what they name: "viewer" or "actor"
@@ -36,23 +36,16 @@ const (
 
 // Why a hub closed or refused a connection.
 const (
-	ClosedSlow     = "slow"    // read nothing for Config.WriteStall
-	ClosedPending  = "pending" // more than Config.MaxPending waited
+	ClosedSlow     = "slow"    // read nothing for web.Config.WriteStall
+	ClosedPending  = "pending" // more than web.Config.MaxPending waited
 	ClosedSilent   = "silent"  // answered no heartbeat
 	ClosedFlood    = "flood"   // sent too many frames that are not valid commands
 	ClosedRevoked  = "revoked"
 	ClosedOperator = "operator" // an operator made the page reconnect
 	ClosedRenewed  = "renewed"  // the identity expired, or was due for a new look
-	ClosedDrained  = "drained"  // Run ended
-	ClosedFull     = "full"     // Config.MaxConns was reached
-	ClosedEach     = "each"     // Config.MaxConnsEach was reached
+	ClosedDrained  = "drained"  // web.Live.Run ended
+	ClosedFull     = "full"     // web.Config.MaxConns was reached
+	ClosedEach     = "each"     // web.Config.MaxConnsEach was reached
 	ClosedVersion  = "version"  // the client speaks another version of the protocol, or its page does not fit this build
-	ClosedEarly    = "early"    // before Run or after it
+	ClosedEarly    = "early"    // before web.Live.Run or after it
 )
-
-// noMetrics discards all figures.
-type noMetrics struct{}
-
-func (noMetrics) Gauge(string, int)                          {}
-func (noMetrics) Count(string, string, int)                  {}
-func (noMetrics) Render(string, string, time.Duration, bool) {}

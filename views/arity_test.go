@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -56,7 +57,7 @@ var (
 
 func TestComponentsObserveUpToThreeObservables(t *testing.T) {
 	s := &store{states: map[actors.Address]any{{Type: "triple", ID: "x"}: triple{7, "b", true}}}
-	ctx := views.WithPage(WithViewer(t.Context(), Viewer{Name: "ada", Role: "clerk"}), page(t, s))
+	ctx := viewserver.Views.WithPage(WithViewer(t.Context(), Viewer{Name: "ada", Role: "clerk"}), page(t, s))
 	text, err := insideOf(ctx, triples.Ref("x"), three, keyedTwo.Each("k", label{"two"}), keyedAll.Each("k", label{"all"}),
 		keyedMine.Each("k", label{"!"}), keyedGroup.Each("k", label{"s:"}))
 	if err != nil {
@@ -67,7 +68,8 @@ func TestComponentsObserveUpToThreeObservables(t *testing.T) {
 			t.Errorf("the page does not show %q: %s", want, text)
 		}
 	}
-	r, err := views.NewRenderer(func(string) *actors.Definition { return triples.Definition() }, page(t, s))
+	s.typ = triples
+	r, err := viewserver.Views.NewRenderer(page(t, s))
 	if err != nil {
 		t.Fatal(err)
 	}

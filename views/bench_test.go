@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
-	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
 )
 
@@ -26,7 +26,7 @@ func BenchmarkPage(b *testing.B) {
 	s, catalogue := cartOf(200)
 	p := page(b, s)
 	for b.Loop() {
-		if err := CartPage(Carts.Ref("a"), catalogue...).Render(views.WithPage(b.Context(), p), io.Discard); err != nil {
+		if err := CartPage(Carts.Ref("a"), catalogue...).Render(viewserver.Views.WithPage(b.Context(), p), io.Discard); err != nil {
 			b.Fatal(err)
 		}
 	}

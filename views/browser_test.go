@@ -15,6 +15,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -36,10 +37,10 @@ func (c template) Render(ctx context.Context, w io.Writer) (err error) {
 	return err
 }
 
-func renderForm[In any](t testing.TB, typ *views.FormType[In], p views.Page, content template) string {
+func renderForm[In any](t testing.TB, typ *views.FormType[In], p viewserver.Page, content template) string {
 	t.Helper()
 	var out strings.Builder
-	if err := typ.Form("/").Render(templ.WithChildren(views.WithPage(t.Context(), p), content), &out); err != nil {
+	if err := typ.Form("/").Render(templ.WithChildren(viewserver.Views.WithPage(t.Context(), p), content), &out); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()
@@ -130,21 +131,21 @@ func (r request) String() string {
 }
 
 // press returns the page for a request to render the form again, or for a refusal if button is "".
-func (r request) press(button string) views.Page {
+func (r request) press(button string) viewserver.Page {
 	values := r.values()
-	o := &views.Outcome{Form: values.Get(views.FieldForm), Shown: values.Get(form.FieldShown), Rerender: button, Values: values}
+	o := &viewserver.Outcome{Form: values.Get(viewserver.FieldForm), Shown: values.Get(form.FieldShown), Rerender: button, Values: values}
 	o.ShownBoxes = values[form.FieldBox]
 	if button == "" {
 		o.Text = "No."
 	}
-	for _, name := range []string{views.FieldForm, views.FieldKey, form.FieldShown, form.FieldBox} {
+	for _, name := range []string{viewserver.FieldForm, viewserver.FieldKey, form.FieldShown, form.FieldBox} {
 		values.Del(name)
 	}
-	return views.Page{Outcome: o}
+	return viewserver.Page{Outcome: o}
 }
 
 // cutAt returns the page for a refusal of a file, behind which the server has read nothing.
-func (r request) cutAt(file string) views.Page {
+func (r request) cutAt(file string) viewserver.Page {
 	p := r[:slices.IndexFunc(r, func(pair [2]string) bool { return pair[0] == file })+1].press("")
 	p.Outcome.UnreadAfter = file
 	return p

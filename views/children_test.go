@@ -10,6 +10,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 )
@@ -25,7 +26,7 @@ func TestChildrenOfAComponentAreLoggedOnce(t *testing.T) {
 	p.Logger = slog.New(slog.NewTextHandler(&log, nil))
 	show := func(c templ.Component) {
 		t.Helper()
-		if _, err := insideOf(views.WithPage(t.Context(), p), fixture.Carts.Ref("a"), c); err != nil {
+		if _, err := insideOf(viewserver.Views.WithPage(t.Context(), p), fixture.Carts.Ref("a"), c); err != nil {
 			t.Fatal(err)
 		}
 	}

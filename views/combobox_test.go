@@ -13,6 +13,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -40,9 +41,9 @@ func searchIn(t *testing.T, combobox templ.Component, text string) (string, erro
 		t.Fatal(err)
 	}
 	id := regexp.MustCompile(`data-ls-form="([^"]+)"`).FindStringSubmatch(first)[1]
-	outcome := &views.Outcome{Form: id, Rerender: "input:", Values: map[string][]string{"city": {""}, "_ls_text:city": {text}}}
+	outcome := &viewserver.Outcome{Form: id, Rerender: "input:", Values: map[string][]string{"city": {""}, "_ls_text:city": {text}}}
 	var out strings.Builder
-	err = form.Render(templ.WithChildren(views.WithPage(t.Context(), views.Page{Outcome: outcome}), combobox), &out)
+	err = form.Render(templ.WithChildren(viewserver.Views.WithPage(t.Context(), viewserver.Page{Outcome: outcome}), combobox), &out)
 	return out.String(), err
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -144,7 +145,7 @@ func TestMistakesNameTheFix(t *testing.T) {
 	s := carts("a", Cart{})
 	s.states[actors.Address{Type: "stock", ID: "mug"}] = Stock{}
 	s.states[oddity] = oddities(Odd{}).states[oddity]
-	onPage := views.WithPage(t.Context(), page(t, s))
+	onPage := viewserver.Views.WithPage(t.Context(), page(t, s))
 	try := func(ctx context.Context, c templ.Component) error { _, err := renderIn(ctx, c); return err }
 	inStock := func(c templ.Component) error { _, err := insideOf(onPage, Stocks.Ref("mug"), c); return err }
 	inCart := func(c templ.Component) error { _, err := inside(t, s, Carts.Ref("a"), c); return err }
@@ -207,7 +208,7 @@ func TestG29_PagesShowFreshValuesOfFieldsThatAnOlderBuildDoesNotHave(t *testing.
 
 func TestStateOfANewerBuildIsAnError(t *testing.T) {
 	s := newer{}
-	ctx := views.WithPage(t.Context(), views.Page{Reader: s, Sealer: sealer(t)})
+	ctx := viewserver.Views.WithPage(t.Context(), viewserver.Page{Reader: s, Sealer: sealer(t)})
 	if _, err := renderIn(ctx, views.Object(Carts.Ref("a"))); !isNewer(err) {
 		t.Errorf("page: %v, want *actors.StateTooNew", err)
 	}
@@ -240,7 +241,7 @@ func TestC5_SharedComponentsHaveNoValuesOfTheViewer(t *testing.T) {
 		}
 	}
 	s = oddities(Odd{})
-	text, err := insideOf(views.WithPage(WithViewer(t.Context(), Viewer{Name: "Ada", Role: "clerk"}), page(t, s)), Oddities.Ref("o"), Grouped)
+	text, err := insideOf(viewserver.Views.WithPage(WithViewer(t.Context(), Viewer{Name: "Ada", Role: "clerk"}), page(t, s)), Oddities.Ref("o"), Grouped)
 	if err != nil || !strings.Contains(text, "outer=clerk/<p") || !strings.Contains(text, ">inner=/</p>") {
 		t.Errorf("a shared component inside of a By component does not render as it does alone: %s, %v", text, err)
 	}
@@ -263,14 +264,14 @@ func TestReadingAValueOfTheRequestThatPushesLackIsLoggedOnce(t *testing.T) {
 	s := oddities(Odd{})
 	p := page(t, s)
 	p.Logger = slog.New(slog.NewTextHandler(&log, nil))
-	r, err := views.NewRenderer(func(string) *actors.Definition { return Oddities.Definition() }, p)
+	r, err := viewserver.Views.NewRenderer(p)
 	if err != nil {
 		t.Fatal(err)
 	}
 	outer := views.Component1(fresh("outer"), Words, func([]string) templ.Component { return templ.Raw("<p></p>") })
 	common := views.Component1(fresh("common_theme"), Words, readsTheme)
 	mine := views.Component1(fresh("my_theme"), Words, readsTheme).PerViewer()
-	ctx := views.WithPage(t.Context(), p)
+	ctx := viewserver.Views.WithPage(t.Context(), p)
 	if _, err := insideOf(ctx, Oddities.Ref("o"), outer, common, mine); err != nil || log.Len() > 0 {
 		t.Fatalf("without the value: %v, logged: %s", err, &log)
 	}

@@ -12,7 +12,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/wire"
-	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
 )
 
@@ -35,13 +34,13 @@ func TestR46_HostileDataStaysText(t *testing.T) {
 }
 
 func TestDataIsAnObjectOrArrayOfLimitedSize(t *testing.T) {
-	s := carts("a", Cart{Lines: map[string]int{"x": views.MaxDataBytes}})
+	s := carts("a", Cart{Lines: map[string]int{"x": 1 << 20}})
 	if _, err := inside(t, s, Carts.Ref("a"), Scalar); err == nil || !strings.Contains(err.Error(), "object or array") {
 		t.Errorf("a number: %v", err)
 	} else if _, ok := errors.AsType[*actors.InvalidDocument](err); !ok {
 		t.Errorf("a number: %v, want *actors.InvalidDocument", err)
 	}
-	if _, err := inside(t, s, Carts.Ref("a"), Huge); err == nil || !strings.Contains(err.Error(), fmt.Sprint(views.MaxDataBytes)) {
+	if _, err := inside(t, s, Carts.Ref("a"), Huge); err == nil || !strings.Contains(err.Error(), fmt.Sprint(1<<20)) {
 		t.Errorf("beyond the limit: %v", err)
 	}
 	if text := render(t, s, Viewer{Name: "Ada"}, cart("a", MyChart)); !strings.Contains(text, `data-ls-data="my_chart">["Ada"]<`) {

@@ -1,4 +1,5 @@
 // Package views has the parts of a templ page that stay current with a live query or an actor, and the forms that change them.
+// Most pages need [Script], [Object], [Component1] and [List], and most forms [DefineForm], [Field] and [FieldError].
 //
 // A component is a template that Lockstep can render again by itself. You make one by connecting a template to a live query. An [Object]
 // is the part of a page that subscribes to the query, and it encloses the components that show the result:
@@ -81,14 +82,13 @@
 //
 // # Errors
 //
-// Definitions that Go's types cannot check, such as two components with one name, are reported together by [Check] when the server
+// Definitions that Go's types cannot check, such as two components with one name, are reported together by web.New when the server
 // starts. Other mistakes fail the render of the page with an error that names the fix. A panic in a component is a *actors.Panicked, a
-// component that changes the state is a *actors.QueryChangedState, and a page that exceeds a limit is a *wire.PageTooLarge.
+// component that changes the state is a *actors.QueryChangedState, and the error of a page that exceeds a limit names it.
 //
 // An Object that fails has written nothing, but the HTML before it may have been sent. Render pages into a buffer, as package web does.
 //
 // # Concurrency
 //
-// Create components while the program initializes. Afterwards they are safe for concurrent use, and so is a [Renderer]. One goroutine
-// renders a page.
+// Create components while the program initializes. Afterwards they are safe for concurrent use. One goroutine renders a page.
 package views

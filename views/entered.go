@@ -56,7 +56,7 @@ func readEntered(ctx context.Context, name string, into any) (ok bool) {
 	schema := f.page.form.input
 	var decoded form.Result
 	if o := f.outcome(); o != nil {
-		decoded, _ = o.Decoded.(form.Result)
+		decoded = o.Decoded
 	}
 	if decoded.Input != nil && !schema.IsOf(recordOf(decoded.Input)) { // a button has sent the form to a handler with another input
 		decoded = form.Result{}

@@ -15,13 +15,14 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
 )
 
 // push renders a target as the hub does it for this viewer.
-func push(t testing.TB, r *views.Renderer, s *store, actor actors.Address, target wire.Target, v Viewer) (wire.Fragment, error) {
+func push(t testing.TB, r wire.Renderer, s *store, actor actors.Address, target wire.Target, v Viewer) (wire.Fragment, error) {
 	t.Helper()
 	d, ok := r.Describe(actor.Type, target)
 	if !ok {
@@ -79,7 +80,7 @@ func TestR11_PushEqualsThePageOfTheSameViewer(t *testing.T) {
 // templ keeps a nonce for a page, and remembers what it wrote there once. A push has none of that.
 func TestR11_ComponentsDoNotDependOnTheRestOfThePage(t *testing.T) {
 	s := oddities(Odd{})
-	ctx := templ.WithNonce(views.WithPage(t.Context(), page(t, s)), "n0nce")
+	ctx := templ.WithNonce(viewserver.Views.WithPage(t.Context(), page(t, s)), "n0nce")
 	withChild := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		return MyStyled.Render(templ.WithChildren(ctx, templ.Raw("child")), w)
 	})
@@ -242,8 +243,8 @@ func TestR46_HostileTextStaysText(t *testing.T) {
 		ref := Carts.Ref(evil)
 		text := render(t, s, Viewer{Name: evil, Role: "clerk", Language: evil}, CartPage(ref, evil))
 		id := formOf(t, text, "/cart/add")
-		p.Outcome = &views.Outcome{Form: id, Code: evil, Text: evil, Values: map[string][]string{"sku": {evil}, "tags": {evil, evil}}}
-		text, err := renderIn(views.WithPage(WithViewer(t.Context(), Viewer{Name: evil, Role: "clerk", Language: evil}), p), CartPage(ref, evil))
+		p.Outcome = &viewserver.Outcome{Form: id, Code: evil, Text: evil, Values: map[string][]string{"sku": {evil}, "tags": {evil, evil}}}
+		text, err := renderIn(viewserver.Views.WithPage(WithViewer(t.Context(), Viewer{Name: evil, Role: "clerk", Language: evil}), p), CartPage(ref, evil))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -147,14 +148,14 @@ func printPage(user User, page templ.Component) {
 	}
 	ctx := context.WithValue(context.Background(), userKey{}, user)
 	var out strings.Builder
-	if err := page.Render(views.WithPage(ctx, views.Page{Reader: auctionHouse{}, Visitors: auctionHouse{}, Sealer: sealer}), &out); err != nil {
+	if err := page.Render(viewserver.Views.WithPage(ctx, viewserver.Page{Reader: auctionHouse{}, Visitors: auctionHouse{}, Sealer: sealer}), &out); err != nil {
 		panic(err)
 	}
 	fmt.Println(libraryMarkup.ReplaceAllString(out.String(), ""))
 }
 
 // auctionHouse stands for a server with two bids and two visitors, whose policy allows everything.
-type auctionHouse struct{}
+type auctionHouse struct{ viewserver.Reader }
 
 func (auctionHouse) MayQuery(context.Context, actors.Request) error { return nil }
 
@@ -170,6 +171,6 @@ func (h auctionHouse) ReadCall(ctx context.Context, typ, id string) (actors.Snap
 	if typ == Auctions.Name() {
 		return actors.Snapshot{Version: 1, State: []byte(`{"Bids":[{"Bidder":"Ada","Amount":200},{"Bidder":"Bob","Amount":150}]}`)}, nil
 	}
-	rows, err := views.PresenceQuery().Definition().LiveQuery.Read(ctx, h, views.Place(id))
+	rows, err := viewserver.Views.PresenceQuery().Definition().LiveQuery.Read(ctx, h, views.Place(id))
 	return actors.Snapshot{Rows: rows}, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -19,7 +20,7 @@ var MottoForm = views.DefineForm[Motto]("motto")
 // printOptions prints the attributes that the options of a form have added.
 func printOptions(form templ.Component) {
 	var out strings.Builder
-	if err := form.Render(views.WithPage(context.Background(), views.Page{}), &out); err != nil {
+	if err := form.Render(viewserver.Views.WithPage(context.Background(), viewserver.Page{}), &out); err != nil {
 		panic(err)
 	}
 	start, _, _ := strings.Cut(out.String(), ">")

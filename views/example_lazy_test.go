@@ -1,14 +1,12 @@
 package views_test
 
 import (
-	"context"
 	"fmt"
 	"regexp"
 	"strings"
 
 	"github.com/a-h/templ"
 
-	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -19,9 +17,8 @@ import (
 //	}
 func ExampleLazyObject() {
 	poll := views.LazyObject(Polls.Ref("lunch"), views.LazyWhenVisible(), views.LazyPlaceholder(templ.Raw("Counting …")))
-	sealer, _ := wire.NewSealer([][]byte{make([]byte, wire.MinKeyBytes)}, 0)
 	for _, address := range []string{"/lunch", "/lunch?ls-eager=1"} {
-		ctx := views.WithPage(context.Background(), views.Page{Reader: onePoll{}, Sealer: sealer, Address: address})
+		ctx := pageContext(onePoll{}, address)
 		var html strings.Builder
 		if err := poll.Render(templ.WithChildren(ctx, views.Value(Cast)), &html); err != nil {
 			panic(err)

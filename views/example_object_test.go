@@ -9,7 +9,6 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -22,20 +21,10 @@ func (noPolls) ReadCall(context.Context, string, string) (actors.Snapshot, error
 
 // The page of a poll that was never created fails with an error that package web answers with status 404.
 func ExampleExistingObject() {
-	ctx := views.WithPage(context.Background(), views.Page{Reader: noPolls{}})
+	ctx := pageContext(noPolls{}, "/")
 	err := views.ExistingObject(Polls.Ref("dinner")).Render(ctx, io.Discard) // @views.ExistingObject(poll) { … }
 	fmt.Println(errors.Is(err, actors.ErrNotFound))
 	// Output: true
-}
-
-// manyPolls is a database that can read several polls with one statement, as a runtime can.
-type manyPolls struct{ onePoll }
-
-func (manyPolls) Definition(string) *actors.Definition { return Polls.Definition() }
-
-func (manyPolls) Snapshots(_ context.Context, of []actors.Address) ([]actors.Snapshot, error) {
-	fmt.Println("one read of", len(of), "polls")
-	return make([]actors.Snapshot, len(of)), nil
 }
 
 // A page of many objects waits for the database once. In a template, this is:
@@ -51,8 +40,7 @@ func ExamplePreload() {
 	for _, id := range ids {
 		objects = append(objects, views.Object(Polls.Ref(id)))
 	}
-	sealer, _ := wire.NewSealer([][]byte{make([]byte, wire.MinKeyBytes)}, 0)
-	ctx := views.WithPage(context.Background(), views.Page{Reader: manyPolls{}, Sealer: sealer})
+	ctx := pageContext(onePoll{}, "/")
 	fmt.Println(views.Preload(ids, Polls.Ref).Render(templ.WithChildren(ctx, templ.Join(objects...)), io.Discard))
 	// Output:
 	// one read of 3 polls

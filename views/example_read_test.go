@@ -1,7 +1,6 @@
 package views_test
 
 import (
-	"context"
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/views"
@@ -9,7 +8,7 @@ import (
 
 // The context of a render is all that a read needs. For a live query, write views.Read(ctx, Customers.With(search)).
 func ExampleRead() {
-	ctx := views.WithPage(context.Background(), views.Page{Reader: onePoll{}}) // templates and the methods of Choices get this context
+	ctx := pageContext(onePoll{}, "/") // templates and the methods of Choices get this context
 	poll, err := views.Read(ctx, Polls.Ref("lunch"))
 	if err != nil {
 		panic(err)

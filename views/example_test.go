@@ -9,7 +9,6 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -32,22 +31,9 @@ type Choice struct{ Name, Label string }
 
 var ChoiceLine = views.Keyed1("choice", Votes, choice)
 
-type onePoll struct{}
-
-func (onePoll) MayQuery(context.Context, actors.Request) error { return nil }
-
-func (onePoll) ReadCall(context.Context, string, string) (actors.Snapshot, error) {
-	return actors.Snapshot{Stamp: actors.Stamp{Instance: "i1", Revision: 2}, Version: 1, State: []byte(`{"votes":{"yes":3}}`)}, nil
-}
-
-// The page shows a value and a component of an actor. This example renders it without a server, so it calls WithPage itself. An application
-// writes the page as a template and serves it with web.Live.Page, which needs neither a Sealer nor a Reader.
+// The page shows a value and a component of an actor. An application writes the page as a template and serves it with web.Live.Page.
 func Example() {
-	sealer, err := wire.NewSealer([][]byte{[]byte("0123456789abcdef0123456789abcdef")}, 0)
-	if err != nil {
-		panic(err)
-	}
-	ctx := views.WithPage(context.Background(), views.Page{Reader: onePoll{}, Sealer: sealer})
+	ctx := pageContext(onePoll{}, "/lunch")
 	page := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error { // @views.Object(poll) { … }
 		inside := templ.Join(views.Value(Cast), ChoiceLine.Each("yes", Choice{"yes", "Yes, please"}))
 		return views.Object(Polls.Ref("lunch")).Render(templ.WithChildren(ctx, inside), w)

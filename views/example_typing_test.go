@@ -11,6 +11,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -24,7 +25,7 @@ var BookStay = views.DefineForm[Stay]("book_stay")
 // formOnNewPage returns the HTML of a form on a new page. In a server, package web calls WithPage.
 func formOnNewPage(form, content templ.Component) (string, error) {
 	var out strings.Builder
-	err := form.Render(templ.WithChildren(views.WithPage(context.Background(), views.Page{}), content), &out)
+	err := form.Render(templ.WithChildren(viewserver.Views.WithPage(context.Background(), viewserver.Page{}), content), &out)
 	return out.String(), err
 }
 

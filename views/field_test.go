@@ -13,6 +13,7 @@ import (
 	templruntime "github.com/a-h/templ/runtime"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -45,11 +46,11 @@ func input(kind, name string, value any) templ.Component {
 }
 
 // printForm prints the form Book around some content, without its start.
-func printForm(w io.Writer, outcome func(id string) *views.Outcome, content ...templ.Component) error {
+func printForm(w io.Writer, outcome func(id string) *submitted, content ...templ.Component) error {
 	var out strings.Builder
-	var page views.Page
+	var page viewserver.Page
 	for range 2 { // the first render finds the form's id
-		ctx := templ.WithChildren(views.WithPage(context.Background(), page), templ.Join(templ.Raw("\n"), templ.Join(content...)))
+		ctx := templ.WithChildren(viewserver.Views.WithPage(context.Background(), page), templ.Join(templ.Raw("\n"), templ.Join(content...)))
 		out.Reset()
 		if err := Book.Form("/book").Render(ctx, &out); err != nil {
 			return err
@@ -66,8 +67,8 @@ func printForm(w io.Writer, outcome func(id string) *views.Outcome, content ...t
 // A field shows its value at first, and the user's entry with its error after a refusal.
 func ExampleField() {
 	day := []templ.Component{input("date", "day", time.Date(2027, 3, 4, 0, 0, 0, 0, time.UTC)), views.FieldError("day")}
-	refused := func(id string) *views.Outcome { // package web makes it
-		return &views.Outcome{Form: id, Values: map[string][]string{"day": {"2020-01-01"}}, Problems: []actors.Problem{{Field: "day", Message: "That is past."}}}
+	refused := func(id string) *submitted { // package web makes it
+		return &submitted{Form: id, Values: map[string][]string{"day": {"2020-01-01"}}, Problems: []actors.Problem{{Field: "day", Message: "That is past."}}}
 	}
 	_ = printForm(os.Stdout, nil, day...)
 	_ = printForm(os.Stdout, refused, day...)
@@ -88,8 +89,8 @@ func ExampleRows() {
 		}
 		return nil
 	})
-	_ = printForm(os.Stdout, func(id string) *views.Outcome {
-		return &views.Outcome{Form: id, Values: map[string][]string{"rooms.0.beds": {"2"}}, Rerender: fmt.Sprint(views.AddRow("rooms")["value"])}
+	_ = printForm(os.Stdout, func(id string) *submitted {
+		return &submitted{Form: id, Values: map[string][]string{"rooms.0.beds": {"2"}}, Rerender: fmt.Sprint(views.AddRow("rooms")["value"])}
 	}, rooms)
 	// Output:
 	// <input name="rooms.0.beds" type="number" value="2">
@@ -125,8 +126,8 @@ var (
 )
 
 // inCart renders content in the Object of the cart "a".
-func inCart(t *testing.T, p views.Page, content templ.Component) (string, error) {
-	return renderIn(templ.WithChildren(views.WithPage(t.Context(), p), content), views.Object(fixture.Carts.Ref("a")))
+func inCart(t *testing.T, p viewserver.Page, content templ.Component) (string, error) {
+	return renderIn(templ.WithChildren(viewserver.Views.WithPage(t.Context(), p), content), views.Object(fixture.Carts.Ref("a")))
 }
 
 func TestS12_FieldInAComponentIsCompleteInUpdates(t *testing.T) {

@@ -7,10 +7,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
-
-// FieldKept begins the name of a form field that has the handle of a [KeptFile]. The name of the file's field follows.
-const FieldKept = "_ls_kept."
 
 // KeptFile is a file that was uploaded with a form that is rendered again. A browser empties the file input then, so the form shows a
 // checked checkbox behind it, in a <label data-ls-kept>. The next submit has the file unless the visitor unchecks it or chooses another.
@@ -44,7 +42,7 @@ func storedFileAttribute(value any) string {
 
 // showKeptFiles adds the kept files to the content of a form, each behind its input or the label around that. Such an input is
 // no longer required. The receiver may be nil.
-func (o *Outcome) showKeptFiles(ctx context.Context, content []byte) []byte {
+func (o *formOutcome) showKeptFiles(ctx context.Context, content []byte) []byte {
 	if o == nil || len(o.Files) == 0 {
 		return content
 	}
@@ -71,9 +69,9 @@ func (o *Outcome) showKeptFiles(ctx context.Context, content []byte) []byte {
 	return e.result()
 }
 
-func keptFiles(ctx context.Context, field string, files []KeptFile) (text string) {
+func keptFiles(ctx context.Context, field string, files []viewserver.KeptFile) (text string) {
 	for _, f := range files {
-		text += `<label data-ls-kept><input type="checkbox" name="` + html.EscapeString(FieldKept+field) + `" value="` + html.EscapeString(f.Handle) +
+		text += `<label data-ls-kept><input type="checkbox" name="` + html.EscapeString(viewserver.FieldKept+field) + `" value="` + html.EscapeString(f.Handle) +
 			`" checked> ` + html.EscapeString(texts.Fill(Translate(ctx, textKeepFile), "{name}", f.Name)) + `</label>`
 	}
 	return text

@@ -15,8 +15,8 @@ import (
 )
 
 // Fingerprint returns the wire.Token.Fingerprint that this build gives the targets of an actor type or live query.
-func (r *Renderer) Fingerprint(typ string, targets []wire.Target) string {
-	def := r.definition(typ)
+func (r *renderer) Fingerprint(typ string, targets []wire.Target) string {
+	def := r.page.Reader.Definition(typ)
 	if def == nil {
 		return ""
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -18,9 +19,9 @@ func TestRefusedFormShowsWhyAndWhatWasEntered(t *testing.T) {
 	s := carts("a", Cart{Status: "open"})
 	text := render(t, s, Viewer{}, CartPage(Carts.Ref("a")))
 	p := page(t, s)
-	p.Outcome = &views.Outcome{Form: formOf(t, text, "/cart/add"), Code: "no", Text: "Not <now>",
+	p.Outcome = &viewserver.Outcome{Form: formOf(t, text, "/cart/add"), Code: "no", Text: "Not <now>",
 		Values: map[string][]string{"sku": {"mug"}, "qty": {"x"}, "tags": {"red", "blue"}}}
-	refused, err := renderIn(views.WithPage(t.Context(), p), CartPage(Carts.Ref("a")))
+	refused, err := renderIn(viewserver.Views.WithPage(t.Context(), p), CartPage(Carts.Ref("a")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +37,7 @@ func TestRefusedFormShowsWhyAndWhatWasEntered(t *testing.T) {
 		t.Errorf("the outcome is there %d times, want it in its own form only", n)
 	}
 	p.Outcome.Form = formOf(t, text, "/cart/close")
-	other, err := renderIn(views.WithPage(t.Context(), p), CartPage(Carts.Ref("a")))
+	other, err := renderIn(viewserver.Views.WithPage(t.Context(), p), CartPage(Carts.Ref("a")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,8 +71,8 @@ func TestEqualFormsHaveTheirOwnOutcomes(t *testing.T) {
 	}
 	for n, id := range ids {
 		p := page(t, s)
-		p.Outcome = &views.Outcome{Form: id, Text: "no"}
-		refused, err := renderIn(views.WithPage(t.Context(), p), content)
+		p.Outcome = &viewserver.Outcome{Form: id, Text: "no"}
+		refused, err := renderIn(viewserver.Views.WithPage(t.Context(), p), content)
 		if err != nil {
 			t.Fatal(err)
 		}

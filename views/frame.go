@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form/editform"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -58,7 +59,7 @@ func (c *frameContext) Value(key any) any {
 
 // rendering is one render of a page, or of one target for a push.
 type rendering struct {
-	Page
+	viewserver.Page
 	pushed      bool
 	issued      time.Time // of the tokens in a push; zero on a page
 	hasScript   bool      // Script was rendered

@@ -7,6 +7,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -21,7 +22,7 @@ func TestFormThatCannotBeSavedWhileTypingNamesTheReason(t *testing.T) {
 		{"", templ.Raw(`<INPUT name="pin" TYPE=Password>`), `the password "pin"`},
 		{"", templ.Raw(`<input type="file" name="photo">`), `the file "photo"`},
 	} {
-		ctx := templ.WithChildren(views.WithPage(t.Context(), views.Page{}), c.content)
+		ctx := templ.WithChildren(viewserver.Views.WithPage(t.Context(), viewserver.Page{}), c.content)
 		err := MottoForm.Form("/motto", views.FormAutosaves(), views.FormConfirms(c.question)).Render(ctx, io.Discard)
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("the render ends with %v, want an error with %q", err, c.want)
@@ -32,7 +33,7 @@ func TestFormThatCannotBeSavedWhileTypingNamesTheReason(t *testing.T) {
 func TestRepeatedAutosavingFormNeedsAKey(t *testing.T) {
 	for key, wantsError := range map[string]bool{"": true, "second": false} {
 		rows := templ.Join(MottoForm.Form("/motto", views.FormAutosaves()), MottoForm.Form("/motto", views.FormAutosaves(), views.FormKey(key)))
-		err := rows.Render(views.WithPage(t.Context(), views.Page{}), io.Discard)
+		err := rows.Render(viewserver.Views.WithPage(t.Context(), viewserver.Page{}), io.Discard)
 		if (err != nil && strings.Contains(err.Error(), "views.FormKey")) != wantsError {
 			t.Errorf("with the key %q, the render ends with %v", key, err)
 		}

@@ -24,7 +24,7 @@ func Translate(ctx context.Context, text string) string {
 	return text
 }
 
-func (p *Page) translate(text string) string {
+func (p *rendering) translate(text string) string {
 	if p.Translate == nil || text == "" {
 		return text
 	}

@@ -79,7 +79,7 @@ var (
 // readLazily asks the Query policy about a lazy Object. It returns no state unless the page must contain the content. If that cannot be
 // read, failure is the text for the placeholder.
 func (f *frame) readLazily(ctx context.Context, def *actors.Definition, id string) (state *decodedState, failure string, err error) {
-	if reader, ok := f.page.Reader.(manyReader); ok && reader.Definition(def.Name) == nil {
+	if f.page.Reader.Definition(def.Name) == nil {
 		mistake.Type(def.Name).ReportNeeded(ctx, f.page.logger())
 		return nil, "", &actors.UnknownType{Type: def.Name}
 	}
@@ -102,13 +102,13 @@ func (f *frame) readLazily(ctx context.Context, def *actors.Definition, id strin
 }
 
 // isEager reports whether the page waits for its next lazy Object.
-func (p *Page) isEager() bool {
+func (p *rendering) isEager() bool {
 	_, query, _ := strings.Cut(p.Address, "?")
 	return p.NeededForm != "" || slices.Contains(strings.Split(query, "&"), eagerParameter)
 }
 
 // noteForms ends the wait for lazy Objects if the content of one has the form that the page needs.
-func (p *Page) noteForms(content []byte) {
+func (p *rendering) noteForms(content []byte) {
 	if p.NeededForm != "" && bytes.Contains(content, []byte(formIDField+p.NeededForm+`"`)) {
 		p.NeededForm = ""
 	}
@@ -116,7 +116,7 @@ func (p *Page) noteForms(content []byte) {
 
 // eagerAddress returns the address of the page with all its content. It is only a query if possible, because a proxy can have stripped a
 // prefix from the path. The answer to a submit has the address of the form's action, so it needs the path.
-func (p *Page) eagerAddress() string {
+func (p *rendering) eagerAddress() string {
 	path, query, _ := strings.Cut(p.Address, "?")
 	if p.Outcome == nil {
 		path = ""

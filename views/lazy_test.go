@@ -9,6 +9,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -29,7 +30,7 @@ func renderLazily(t *testing.T, address string, content templ.Component, opts ..
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	ctx := views.WithPage(t.Context(), views.Page{Reader: onePoll{}, Sealer: sealer, Address: address})
+	ctx := viewserver.Views.WithPage(t.Context(), viewserver.Page{Reader: onePoll{}, Sealer: sealer, Address: address})
 	err = withContent(views.LazyObject(Polls.Ref("lunch"), opts...), content).Render(ctx, &out)
 	return regexp.MustCompile(` data-ls[a-z-]*="[^"]*"`).ReplaceAllString(out.String(), ""), err
 }

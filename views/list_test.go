@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -123,7 +124,8 @@ func checkKeptItems[T any](t *testing.T, first func() T, second, other T) {
 			return templ.Raw("<li></li>")
 		})
 	s := carts("a", Cart{})
-	r, err := views.NewRenderer(func(string) *actors.Definition { return typ.Definition() }, page(t, s))
+	s.typ = typ
+	r, err := viewserver.Views.NewRenderer(page(t, s))
 	if err != nil {
 		t.Fatal(err)
 	}

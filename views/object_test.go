@@ -13,6 +13,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -178,7 +179,7 @@ func TestRefusedReadWritesNothing(t *testing.T) {
 func TestServerCanRefuseAToken(t *testing.T) {
 	p := page(t, carts("a", Cart{}))
 	p.Sealed = func() error { return errors.New("the response is public") }
-	text, err := renderIn(views.WithPage(t.Context(), p), cart("a"))
+	text, err := renderIn(viewserver.Views.WithPage(t.Context(), p), cart("a"))
 	if err == nil || text != "" {
 		t.Errorf("a token was written: %q, %v", text, err)
 	}
@@ -196,7 +197,7 @@ func TestPageShowsUpToMaxScopesObjects(t *testing.T) {
 	if n := strings.Count(text, "data-ls-scope="); n != wire.MaxScopes {
 		t.Errorf("the page has %d scopes, want %d", n, wire.MaxScopes)
 	}
-	_, err := renderIn(views.WithPage(t.Context(), page(t, s)), templ.Join(objects(wire.MaxScopes+1)...))
+	_, err := renderIn(viewserver.Views.WithPage(t.Context(), page(t, s)), templ.Join(objects(wire.MaxScopes+1)...))
 	if e, ok := errors.AsType[*wire.PageTooLarge](err); !ok || e.Max != wire.MaxScopes || !strings.Contains(err.Error(), "the limit is 1000") {
 		t.Errorf("one more: %v, want a *wire.PageTooLarge with the limit", err)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 // Outcome is the reason why a submitted form was refused, or the request to render it again. The form with its id shows it.
@@ -27,19 +28,6 @@ type Outcome struct {
 	// Text are empty. It is "" after a refusal.
 	Rerender string
 	Step     string // the [Step] that the form showed when it was sent
-	// Key is the idempotency key that the form keeps because an earlier submit has used it. If it is "", the form gets a new one.
-	Key string
-	// Shown is the form's own record of the boxes, rows and times that it showed when it was sent, or "". Its format is not public.
-	Shown string
-	// ShownBoxes adds to that record the boxes of components inside of the form, which updates change without it.
-	ShownBoxes []string
-	// UnreadAfter names the field of a refused file if the server has not read the rest of the request. Values then lacks the fields behind it.
-	UnreadAfter string
-	// Decoded has the input for [Entered], or is nil. Its type is not public.
-	Decoded any
-
-	wasRead bool     // by OutcomeOf
-	passed  []string // names of the fields and errors before the step that NextStep asks for
 }
 
 // OutcomeOf returns why the form around ctx was refused or rendered again, if it was. Use it for what the form's alert and [FieldError]
@@ -49,8 +37,17 @@ func OutcomeOf(ctx context.Context) (Outcome, bool) {
 	if o == nil {
 		return Outcome{}, false
 	}
-	o.wasRead = true
-	return *o, true
+	o.WasRead = true
+	files := make(map[string][]KeptFile, len(o.Files))
+	for field, kept := range o.Files {
+		for _, file := range kept {
+			files[field] = append(files[field], KeptFile(file))
+		}
+	}
+	return Outcome{
+		Form: o.Form, Code: o.Code, Text: o.Text, Field: o.Field, Details: o.Details, Values: o.Values,
+		Problems: o.Problems, Files: files, Rerender: o.Rerender, Step: o.Step,
+	}, true
 }
 
 // Was returns what the user had entered into a field of the form around ctx, if that form was refused or is rendered again. Otherwise,
@@ -65,16 +62,19 @@ func WasAll(ctx context.Context, field string) []string {
 	return nil
 }
 
+// formOutcome is the outcome that the server has given to a page, with the methods that show it.
+type formOutcome viewserver.Outcome
+
 // outcome returns the outcome of the form around the frame, or nil.
-func (f frame) outcome() *Outcome {
+func (f frame) outcome() *formOutcome {
 	if f.page == nil || f.page.Outcome == nil || f.form != f.page.Outcome.Form {
 		return nil
 	}
-	return f.page.Outcome
+	return (*formOutcome)(f.page.Outcome)
 }
 
 // problem returns the problem of a field. The receiver may be nil.
-func (o *Outcome) problem(field string) (actors.Problem, bool) {
+func (o *formOutcome) problem(field string) (actors.Problem, bool) {
 	if o != nil {
 		if i := slices.IndexFunc(o.Problems, func(p actors.Problem) bool { return p.Field == field }); i >= 0 {
 			return o.Problems[i], true
@@ -85,7 +85,7 @@ func (o *Outcome) problem(field string) (actors.Problem, bool) {
 
 // alert returns the HTML of the reason and of a notice, without the problems that are shown at the named places. It is "" if nothing
 // is left.
-func (o *Outcome) alert(errorPlaces []string, notice string) string {
+func (o *formOutcome) alert(errorPlaces []string, notice string) string {
 	var sentences []string
 	switch {
 	case o == nil, o.Rerender != "":
@@ -111,7 +111,7 @@ var textUnread = texts.New("A file was refused, and the fields after it could no
 
 // unreadNotice returns what the user is told if the content of the form has fields that the server has not read, or "". The receiver
 // may be nil.
-func (o *Outcome) unreadNotice(ctx context.Context, content []byte) string {
+func (o *formOutcome) unreadNotice(ctx context.Context, content []byte) string {
 	if o == nil || o.UnreadAfter == "" {
 		return ""
 	}
@@ -130,15 +130,14 @@ func (o *Outcome) unreadNotice(ctx context.Context, content []byte) string {
 	return Translate(ctx, textUnread)
 }
 
-// Reveal makes sure that a rendered page shows the outcome without JavaScript. Package web calls it. It opens the dialog and the details
-// around the form, and moves the focus to the first wrong field. If the page lacks the form, it adds the reason at the start of the body.
-//
-// It reports whether the page has the form, and returns the wrong fields that the form has no element for.
-func (o *Outcome) Reveal(page []byte) (revealed []byte, hasForm bool, absent []string) {
+// Reveal opens the dialog and the details around the form, and moves the focus to the first wrong field. If the page lacks the form, it
+// adds the reason at the start of the body.
+func (engine) Reveal(outcome *viewserver.Outcome, page []byte) (revealed []byte, hasForm bool, absent []string) {
+	o := (*formOutcome)(outcome)
 	e := editor{text: page}
 	found := o.find(page)
 	if !found.hasForm {
-		if o.wasRead || strings.Contains(string(page), html.EscapeString(o.Text)) && o.Form == "" { // the application has written the form
+		if o.WasRead || strings.Contains(string(page), html.EscapeString(o.Text)) && o.Form == "" { // the application has written the form
 			return page, true, nil
 		}
 		e.replace(found.body, found.body, o.alert(nil, ""))
@@ -187,7 +186,7 @@ type formInPage struct {
 }
 
 // find returns the first form in a page that shows the outcome.
-func (o *Outcome) find(page []byte) (found formInPage) {
+func (o *formOutcome) find(page []byte) (found formInPage) {
 	for t := range tags(page) {
 		switch name := string(t.name); {
 		case found.hasForm && name == "form" && t.closing:

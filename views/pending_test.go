@@ -30,7 +30,7 @@ func ExamplePending() {
 	item := around(views.Pending(views.PendingAtEnd("ul")), templ.Raw("<li>"), views.PendingText("title"), templ.Raw("</li>"))
 	form := around(views.DefineForm[struct{ Title string }]("add_item").Form("/items"), item)
 	var out strings.Builder
-	if err := form.Render(views.WithPage(context.Background(), views.Page{}), &out); err != nil {
+	if err := form.Render(pageContext(nil, ""), &out); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 	}
 	fmt.Println(out.String()[strings.Index(out.String(), "<template"):])

@@ -72,20 +72,13 @@ type preloaded struct {
 	outer     *preloaded
 }
 
-// manyReader is a Reader that can read several actors at once, like that of package runtime. Its Snapshots asks no policy.
-type manyReader interface {
-	Snapshots(ctx context.Context, of []actors.Address) ([]actors.Snapshot, error)
-	Definition(typ string) *actors.Definition
-}
-
-// readMany reads actors of one type. It returns no snapshots if the Reader cannot read them together, or would refuse to read one of them.
+// readMany reads actors of one type. It returns no snapshots if the Reader would refuse to read one of them.
 // Each Object then reads its own, and gets the Reader's error.
 func (p *rendering) readMany(ctx context.Context, of []actors.Address) (map[actors.Address]actors.Snapshot, error) {
-	reader, ok := p.Reader.(manyReader)
-	if !ok || len(of) == 0 || reader.Definition(of[0].Type) == nil || actors.InTransaction(ctx) {
+	if len(of) == 0 || p.Reader.Definition(of[0].Type) == nil || actors.InTransaction(ctx) {
 		return nil, nil
 	}
-	list, err := reader.Snapshots(ctx, of)
+	list, err := p.Reader.Snapshots(ctx, of)
 	if err != nil {
 		return nil, err
 	}

@@ -104,7 +104,7 @@ func PersonKey(ctx context.Context, p Person) string {
 }
 
 // personKey returns the key of a person at a place. The NUL separates it from the hashes of viewers.
-func (p *Page) personKey(place actors.Address, id string) string {
+func (p *rendering) personKey(place actors.Address, id string) string {
 	return p.Sealer.Viewer("\x00person at "+place.ID, id)
 }
 
@@ -155,12 +155,8 @@ func presenceElement(attributes string, list templ.Component) templ.Component {
 	return templ.Join(templ.Raw("<lockstep-presence"+attributes+">"), list, templ.Raw("</lockstep-presence>"))
 }
 
-// Visitors is what Presence needs of the server. Package web implements it.
-type Visitors interface {
-	// PersonID returns the id under which the viewer in ctx is listed, or "".
-	PersonID(ctx context.Context) string
-	// MayFollow reports whether a page of the viewer in ctx could subscribe to a place.
-	MayFollow(ctx context.Context, place actors.Address) bool
+// peopleSource is the source of the live query places. Package web implements it.
+type peopleSource interface {
 	// People returns who is at a place. It asks no policy.
 	People(ctx context.Context, place Place) ([]Person, error)
 }
@@ -169,9 +165,9 @@ type Visitors interface {
 // a write, so the query is also read by the clock, early enough for the limit of 20 seconds (P3).
 var places = livequery.New(rule.PlacesType, readPeople, "topic:presence").Key("topic:presence", "place").Every(4 * time.Second)
 
-func readPeople(ctx context.Context, v Visitors, place Place) ([]Person, error) {
+func readPeople(ctx context.Context, v peopleSource, place Place) ([]Person, error) {
 	return v.People(ctx, place)
 }
 
-// PresenceQuery returns the live query that Presence components show. Package web adds it to the runtime, with its Visitors as the source.
-func PresenceQuery() actors.AnyType { return places }
+// PresenceQuery returns the live query that Presence components show. Package web adds it to the runtime.
+func (engine) PresenceQuery() actors.AnyType { return places }

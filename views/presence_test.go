@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 func TestLongListThatIsNotSharedIsLoggedOnce(t *testing.T) {
@@ -16,7 +18,7 @@ func TestLongListThatIsNotSharedIsLoggedOnce(t *testing.T) {
 		lines  int
 	}{{100, false, 0}, {101, false, 1}, {101, true, 0}} {
 		var log strings.Builder
-		ctx := WithPage(t.Context(), Page{Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		ctx := viewserver.Views.WithPage(t.Context(), viewserver.Page{Logger: slog.New(slog.NewTextHandler(&log, nil))})
 		list := &People{list: &Keyed[string]{&Component{name: "crowd"}}, shared: c.shared, show: func([]Person) templ.Component { return nil }}
 		for range 2 {
 			if err := list.content("ada", make([]Person, c.people)).Render(ctx, io.Discard); err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -27,7 +28,7 @@ func TestPreviewRendersSharedComponentsAlthoughOneFails(t *testing.T) {
 	views.Component1("mine", books, func(all []string) templ.Component { return item(all[0]) }).PerViewer()
 	views.Keyed1("one", books, func(i int, all []string) templ.Component { return item(all[i]) })
 
-	got, err := views.Preview(t.Context(), shelves.Definition(), "a", actors.Snapshot{Version: 1, State: []byte(`{"Books":["Emma"]}`)})
+	got, err := viewserver.Views.Preview(t.Context(), shelves.Definition(), "a", actors.Snapshot{Version: 1, State: []byte(`{"Books":["Emma"]}`)})
 	if err != nil || len(got) != 3 {
 		t.Fatalf("got %+v, %v; want three components", got, err)
 	}

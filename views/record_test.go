@@ -8,6 +8,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -36,7 +37,7 @@ type hiddenForm struct {
 func recordsOf(t *testing.T, forms ...hiddenForm) (records, abouts []string) {
 	t.Helper()
 	var page strings.Builder
-	ctx := views.WithPage(t.Context(), views.Page{})
+	ctx := viewserver.Views.WithPage(t.Context(), viewserver.Page{})
 	for _, f := range forms {
 		var inputs strings.Builder
 		for input := range strings.FieldsSeq(f.inputs) {

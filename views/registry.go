@@ -18,7 +18,7 @@ type registry struct {
 var registered = &registry{}
 
 // Check returns all mistakes in the definitions of components, joined. NewRenderer calls it.
-func Check() error {
+func (engine) Check() error {
 	registered.mu.RLock()
 	defer registered.mu.RUnlock()
 	return errors.Join(registered.problems...)

@@ -8,6 +8,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 type thing struct {
@@ -26,7 +27,7 @@ func TestRendererReportsAllMistakesInComponents(t *testing.T) {
 	m := actors.Shared(two, "m", func(s thing) int { return s.N })
 
 	Component1("fine", n, nothing)
-	if err := Check(); err != nil {
+	if err := viewserver.Views.Check(); err != nil {
 		t.Fatalf("no mistake yet: %v", err)
 	}
 	Component1("twice", n, nothing)
@@ -37,7 +38,7 @@ func TestRendererReportsAllMistakesInComponents(t *testing.T) {
 	Component1("both", n, nothing).PerViewer().By(func(context.Context) string { return "" })
 	Component1("no_function", n, nothing).By(nil)
 	Component1("no_observable", actors.Observed[thing, int](nil), nothing)
-	_, err := NewRenderer(nil, Page{})
+	_, err := viewserver.Views.NewRenderer(viewserver.Page{})
 	if err == nil {
 		t.Fatal("no mistake was found")
 	}

@@ -11,35 +11,32 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
-// Renderer renders single targets for pushes. It implements wire.Renderer and is safe for concurrent use.
-type Renderer struct {
-	definition func(typ string) *actors.Definition
-	page       Page
-	states     stateCache
-	lists      listCache
+// renderer renders single targets for pushes. It implements wire.Renderer and is safe for concurrent use.
+type renderer struct {
+	page   viewserver.Page
+	states stateCache
+	lists  listCache
 }
 
-var _ wire.Renderer = (*Renderer)(nil)
-
-// NewRenderer returns a renderer. The function definition returns an actor type by its name, or nil. Of page, all but Viewer,
-// Language, Outcome and Sealed is used. If components were defined wrongly, the error is that of Check.
-func NewRenderer(definition func(typ string) *actors.Definition, page Page) (*Renderer, error) {
-	if err := Check(); err != nil {
+// NewRenderer returns a renderer.
+func (e engine) NewRenderer(page viewserver.Page) (wire.Renderer, error) {
+	if err := e.Check(); err != nil {
 		return nil, err
 	}
 	if page.Sealer == nil || page.Reader == nil {
 		return nil, errors.New("a renderer needs a reader and a sealer")
 	}
 	page.Viewer, page.Outcome, page.Sealed = "", nil, nil
-	return &Renderer{definition: definition, page: page}, nil
+	return &renderer{page: page}, nil
 }
 
 // Describe implements wire.Renderer. The operation is the name of the component or of the observable.
-func (r *Renderer) Describe(typ string, t wire.Target) (wire.Component, bool) {
-	def := r.definition(typ)
+func (r *renderer) Describe(typ string, t wire.Target) (wire.Component, bool) {
+	def := r.page.Reader.Definition(typ)
 	if def == nil {
 		return wire.Component{}, false
 	}
@@ -58,7 +55,7 @@ func (r *Renderer) Describe(typ string, t wire.Target) (wire.Component, bool) {
 }
 
 // WithLanguage returns a context in which Language and Translate work as on a page. The hub passes it to the functions of By.
-func (r *Renderer) WithLanguage(ctx context.Context, language string) context.Context {
+func (r *renderer) WithLanguage(ctx context.Context, language string) context.Context {
 	page := &rendering{Page: r.page, pushed: true}
 	page.Language = language
 	return frame{page: page}.in(ctx)
@@ -88,8 +85,8 @@ func componentOf(def *actors.Definition, t wire.Target) *Component {
 
 // Render implements wire.Renderer. Its HTML equals that of the same target on a page, except for tokens and the keys and outcomes
 // of forms. The caller has asked the Query policy about the component. Inside a PerViewer component, Render asks about the rest.
-func (r *Renderer) Render(ctx context.Context, q wire.RenderRequest) (wire.Fragment, error) {
-	def := r.definition(q.Actor.Type)
+func (r *renderer) Render(ctx context.Context, q wire.RenderRequest) (wire.Fragment, error) {
+	def := r.page.Reader.Definition(q.Actor.Type)
 	if def == nil {
 		return wire.Fragment{}, &actors.UnknownType{Type: q.Actor.Type}
 	}
@@ -107,7 +104,7 @@ func (r *Renderer) Render(ctx context.Context, q wire.RenderRequest) (wire.Fragm
 	return out, err
 }
 
-func (r *Renderer) render(ctx context.Context, q wire.RenderRequest, state *decodedState) (wire.Fragment, error) {
+func (r *renderer) render(ctx context.Context, q wire.RenderRequest, state *decodedState) (wire.Fragment, error) {
 	s := &scope{actor: q.Actor, def: state.def, state: state}
 	name := q.Target.Name(q.Actor)
 	if p := observableOf(state.def, q.Target); p != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -21,7 +22,7 @@ func TestS39_RankIsNotTakenForTheID(t *testing.T) {
 				}
 			}
 		}
-		r := shop(t, views.Page{}, content)
+		r := shop(t, viewserver.Page{}, content)
 		dragged := r.with("lines.0.qty", "2").with("lines.1.qty", "1")
 		wantRequest(t, "after a refusal", shop(t, dragged.press(""), content), r.String())
 	}
@@ -33,7 +34,7 @@ func TestS39_OnlyRowIsNotKnownByItsParent(t *testing.T) {
 		fields := func(row views.Row, l line) string {
 			return hidden(row.Name("code"), l.OrderID) + hidden(row.Name("id"), fmt.Sprintf(id, l.ProductID))
 		}
-		r := shop(t, views.Page{}, goods([]line{{5, 70, 0}}, fields)).with("lines.0.qty", "3")
+		r := shop(t, viewserver.Page{}, goods([]line{{5, 70, 0}}, fields)).with("lines.0.qty", "3")
 		wantRequest(t, "with another line in front", shop(t, r.press(""), goods([]line{{5, 80, 0}, {5, 70, 0}}, fields)), r.String())
 	}
 }
@@ -97,7 +98,7 @@ func TestS39_RowsFollowTheirItemsAfterADeploy(t *testing.T) {
 		{"with another type", "a", goods(stored, withID), goods([]renamed{{ID: 8}}, withRenamed), "8"},
 		{"with other keys and computed ids", "b", goods(stored, computed), goods(stored[1:], computed), "0"},
 	} {
-		p := shop(t, views.Page{Sealer: sealer("a")}, c.before).with("lines.1.qty", "2").press("")
+		p := shop(t, viewserver.Page{Sealer: sealer("a")}, c.before).with("lines.1.qty", "2").press("")
 		p.Sealer = sealer(c.key)
 		wantRequest(t, c.what, shop(t, p, c.after), "lines.0.id=0 lines.0.qty=0 lines.1.id="+c.want+" lines.1.qty=2")
 	}
@@ -113,7 +114,7 @@ func TestS38_SelectWithoutItsEntryShowsItsValue(t *testing.T) {
 			put(`</select><select name="kind"><option value="b"></select>`)
 		}
 	}
-	r := shop(t, views.Page{}, sizes("a", "b"))
+	r := shop(t, viewserver.Page{}, sizes("a", "b"))
 	wantRequest(t, "with other options", shop(t, r.press("kind"), sizes("c", "d")), "kind=b size=d")
 	wantRequest(t, "with the entry among them", shop(t, r.press("kind"), sizes("c", "d", "b")), "kind=b size=b")
 }

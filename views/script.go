@@ -28,13 +28,13 @@ func Script() templ.Component {
 }
 
 // buildElement returns the element by which the client recognizes a page of another build.
-func (p *Page) buildElement() string {
+func (p *rendering) buildElement() string {
 	return `<meta name="lockstep-build" content="` + templ.EscapeString(p.Build) + `">`
 }
 
 // languageElement returns the element that the client reads, or "" if the page needs none. It is a <meta>,
 // because Turbo replaces those when it shows another page, and keeps scripts.
-func (p *Page) languageElement() string {
+func (p *rendering) languageElement() string {
 	translations, signed := p.clientTranslations(), ""
 	if p.Language == "" && translations == "" {
 		return ""
@@ -48,7 +48,7 @@ func (p *Page) languageElement() string {
 
 // visitorElement returns the element from which the client completes the key of a pushed form, or "". It is no attribute of the script,
 // because a visit loads a page whose scripts differ.
-func (p *Page) visitorElement() string {
+func (p *rendering) visitorElement() string {
 	if p.Visitor == "" {
 		return ""
 	}
@@ -64,7 +64,7 @@ func optionalAttribute(name, value string) string {
 }
 
 // clientTranslations returns a JSON object with the translations of the client's texts, or "" if there are none.
-func (p *Page) clientTranslations() string {
+func (p *rendering) clientTranslations() string {
 	translations := map[string]string{}
 	for _, text := range p.ClientTexts {
 		if translated := p.translate(text); translated != text {

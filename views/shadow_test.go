@@ -7,6 +7,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 )
@@ -30,7 +31,7 @@ func TestShadowRootInAComponentIsLoggedOnce(t *testing.T) {
 			p := page(t, carts("a", fixture.Cart{Lines: map[string]int{"tea": 1, "cup": 2}}))
 			p.Logger = slog.New(slog.NewTextHandler(&log, nil))
 			for range 2 {
-				if _, err := insideOf(views.WithPage(t.Context(), p), fixture.Carts.Ref("a"), c); err != nil {
+				if _, err := insideOf(viewserver.Views.WithPage(t.Context(), p), fixture.Carts.Ref("a"), c); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -217,7 +217,7 @@ const maxUnsentRows = 10_000
 
 // sentForm is the request of an Outcome, indexed so that rendering the form again is linear in its fields.
 type sentForm struct {
-	*Outcome
+	*formOutcome
 	shown   form.Shown
 	names   form.Names
 	arrived map[form.Mark]bool // the fields of the record that were in the part of the request that was read
@@ -240,8 +240,8 @@ func (f frame) sent() *sentForm {
 	return f.page.sent
 }
 
-func newSentForm(o *Outcome) *sentForm {
-	s := &sentForm{Outcome: o, names: form.NamesOf(o.Values), arrived: map[form.Mark]bool{}, entries: map[[2]string]bool{}}
+func newSentForm(o *formOutcome) *sentForm {
+	s := &sentForm{formOutcome: o, names: form.NamesOf(o.Values), arrived: map[form.Mark]bool{}, entries: map[[2]string]bool{}}
 	s.shown, _ = form.ParseShown(o.Shown) // a form without Field and Rows has no record
 	s.offsets = s.shown.Offsets()
 	refusedFile := fileMark(o.UnreadAfter)

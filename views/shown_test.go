@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -51,7 +52,7 @@ func details(ctx context.Context, put func(...any)) {
 
 const allDetails = "days=2 lines.0.name=milk lines.1.name=tea public=on remark=hello size=b tags=a"
 
-func shop(t testing.TB, p views.Page, content template) request {
+func shop(t testing.TB, p viewserver.Page, content template) request {
 	t.Helper()
 	return requestOf(t, renderForm(t, Shop, p, content))
 }
@@ -69,7 +70,7 @@ func TestS38_RevealedFieldsShowTheirValues(t *testing.T) {
 			details(ctx, put)
 		}
 	}
-	r := shop(t, shop(t, views.Page{}, content).with("kind", "x").press("more"), content)
+	r := shop(t, shop(t, viewserver.Page{}, content).with("kind", "x").press("more"), content)
 	wantRequest(t, "with the revealed fields", r, allDetails)
 	r = r.with("kind", "x").with("days").with("public").with("tags").with("remark", "").with("lines.0.name")
 	wantRequest(t, "after the user has emptied them", shop(t, r.press("remove:lines.1"), content), "remark= size=b")
@@ -83,7 +84,7 @@ func TestS38_NewBoxOfAGroupShowsItsValue(t *testing.T) {
 			}
 		}
 	}
-	r := shop(t, views.Page{}, boxes("a", "b")).with("tags", "b")
+	r := shop(t, viewserver.Page{}, boxes("a", "b")).with("tags", "b")
 	wantRequest(t, "with two more boxes", shop(t, r.press("more"), boxes("a", "b", "c", "d")), "tags=b tags=c")
 }
 
@@ -95,7 +96,7 @@ func TestS38_DisabledFieldsKeepTheirValues(t *testing.T) {
 			put(`</fieldset><input type="checkbox"`+disabled, views.Field(ctx, "urgent", true), `>`)
 		}
 	}
-	refused := shop(t, shop(t, views.Page{}, content(" disabled")).press(""), content(" disabled"))
+	refused := shop(t, shop(t, viewserver.Page{}, content(" disabled")).press(""), content(" disabled"))
 	wantRequest(t, "when they are enabled", shop(t, refused.press("edit"), content("")), allDetails+" urgent=on")
 }
 
@@ -110,13 +111,13 @@ func TestS38_UnreadFieldsShowTheirValuesAndTheUserIsTold(t *testing.T) {
 		put(`<input`, views.Field(ctx, "notes", []string{"x", "y"}), `>`)
 		details(ctx, put)
 	}
-	r := shop(t, shop(t, views.Page{}, content).press("remove:lines.0"), content).with("urgent")
+	r := shop(t, shop(t, viewserver.Page{}, content).press("remove:lines.0"), content).with("urgent")
 	text := renderForm(t, Shop, r.cutAt("photo"), content)
 	wantRequest(t, "after a file was too large", requestOf(t, text), "days=2 lines.1.name=tea notes=x notes=y photo= public=on remark=hello size=b tags=a")
 	if !strings.Contains(text, notice) {
 		t.Errorf("the user is not told: %s", text)
 	}
-	if text := renderForm(t, Shop, shop(t, views.Page{}, head).cutAt("photo"), head); strings.Contains(text, notice) {
+	if text := renderForm(t, Shop, shop(t, viewserver.Page{}, head).cutAt("photo"), head); strings.Contains(text, notice) {
 		t.Errorf("no field follows the file, but the form has: %s", text)
 	}
 }
@@ -138,7 +139,7 @@ func withID(row views.Row, g Good) string { return hidden(row.Name("id"), g.ID) 
 
 func TestS39_AddedRowNeverGetsTheItemOfARemovedOne(t *testing.T) {
 	content := goods([]Good{{ID: 7, Name: "flour"}, {ID: 8, Name: "milk"}}, withID)
-	r := shop(t, views.Page{}, content)
+	r := shop(t, viewserver.Page{}, content)
 	for _, button := range []string{"remove:lines.1", "add:lines", "add:lines", ""} {
 		r = shop(t, r.press(button), content)
 	}
@@ -149,7 +150,7 @@ func TestS39_AddedRowNeverGetsTheItemOfARemovedOne(t *testing.T) {
 // the item of each row, also in a further request.
 func wantFollowed[T any](t *testing.T, before, after []T, fields func(views.Row, T) string, name, want string) {
 	t.Helper()
-	r := shop(t, views.Page{}, goods(before, fields)).with("lines.0.qty", "1").with("lines.1.qty", "2").with("lines.2.qty", "3")
+	r := shop(t, viewserver.Page{}, goods(before, fields)).with("lines.0.qty", "1").with("lines.1.qty", "2").with("lines.2.qty", "3")
 	for range 2 {
 		r = shop(t, r.press(""), goods(after, fields))
 		var got []string
@@ -204,7 +205,7 @@ func TestS39_NestedRowsFollowTheirItems(t *testing.T) {
 		}
 	}
 	a, b := Good{Parts: []Good{{ID: 1}, {ID: 2}}}, Good{Parts: []Good{{ID: 3}, {ID: 4}}}
-	r := shop(t, shop(t, views.Page{}, content(a, b)).press("remove:lines.0"), content(a, b))
+	r := shop(t, shop(t, viewserver.Page{}, content(a, b)).press("remove:lines.0"), content(a, b))
 	b.Parts = []Good{{ID: 4}, {ID: 3}}
 	wantRequest(t, "without the first row", shop(t, r.press(""), content(a, b)), "lines.1.parts.0.id=3 lines.1.parts.1.id=4")
 }
@@ -215,7 +216,7 @@ func TestS38_RowOfUncheckedBoxesStays(t *testing.T) {
 			put(good.Name, `<input type="checkbox"`, views.Field(ctx, row.Name("done"), good.Done), `>`)
 		}
 	}
-	text := renderForm(t, Shop, shop(t, views.Page{}, content).with("lines.0.done").press(""), content)
+	text := renderForm(t, Shop, shop(t, viewserver.Page{}, content).with("lines.0.done").press(""), content)
 	if !strings.Contains(text, "milk") || strings.Contains(text, "checked") {
 		t.Errorf("the row is gone or checked: %s", text)
 	}
@@ -239,7 +240,7 @@ func TestS36_RecordCannotAddRowsWithoutLimit(t *testing.T) {
 	for i := range rows {
 		shown.Lists[fmt.Sprint("lines.", i, ".parts")] = list
 	}
-	shop(t, shop(t, views.Page{}, content).with(form.FieldShown, shown.String()).press(""), content)
+	shop(t, shop(t, viewserver.Page{}, content).with(form.FieldShown, shown.String()).press(""), content)
 	if rendered > 10_000 {
 		t.Errorf("a request without entries has rendered %d rows", rendered)
 	}
@@ -261,7 +262,7 @@ func largeForm(t testing.TB, rows int) func() {
 			}
 		}
 	}
-	p := shop(t, views.Page{}, content).press("add:lines")
+	p := shop(t, viewserver.Page{}, content).press("add:lines")
 	return func() { renderForm(t, Shop, p, content) }
 }
 

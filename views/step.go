@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 // stepAttribute names the step that an element is.
@@ -52,15 +53,6 @@ func Step(name string) templ.Component {
 // The server runs the fill functions, the form's rule, Validate and web.Answer.Check with the whole input, and stores nothing.
 func NextStep(name string) templ.Attributes {
 	return templ.Attributes{"name": FieldRerender, "value": form.NextStep + name}
-}
-
-// IsBeforeStep reports whether the rendered form has a field, or a place for its error, before the step that [NextStep] has asked for.
-// Package web calls it.
-func (o *Outcome) IsBeforeStep(field string) bool { return belongsTo(o.passed, field) }
-
-// belongsTo reports whether one of the names is that of a field, or of a part of it.
-func belongsTo(names []string, field string) bool {
-	return slices.ContainsFunc(names, func(name string) bool { return name == field || strings.HasPrefix(name, field+".") })
 }
 
 // formPart is a step of a rendered form, or what stands between two steps.
@@ -113,7 +105,7 @@ func submits(content []byte, t tag) bool {
 }
 
 // showStep hides all steps in the content of a form except one. The receiver may be nil.
-func (o *Outcome) showStep(content []byte) []byte {
+func (o *formOutcome) showStep(content []byte) []byte {
 	if !bytes.Contains(content, []byte(stepAttribute)) {
 		return content
 	}
@@ -137,7 +129,7 @@ func (o *Outcome) showStep(content []byte) []byte {
 }
 
 // chooseStep returns the index of the step to show, or -1 if there is none. It notes what is before the step that NextStep asks for.
-func (o *Outcome) chooseStep(parts []formPart) int {
+func (o *formOutcome) chooseStep(parts []formPart) int {
 	find := func(fits func(formPart) bool) int {
 		return slices.IndexFunc(parts, func(part formPart) bool { return part.isStep && fits(part) })
 	}
@@ -148,10 +140,10 @@ func (o *Outcome) chooseStep(parts []formPart) int {
 	name := strings.TrimPrefix(o.Rerender, form.NextStep)
 	asked := find(func(part formPart) bool { return name != "" && part.name == name })
 	for _, part := range parts[:max(asked, 0)] {
-		o.passed = append(o.passed, part.names...)
+		o.Passed = append(o.Passed, part.names...)
 	}
 	wrong := find(func(part formPart) bool {
-		return slices.ContainsFunc(o.Problems, func(p actors.Problem) bool { return belongsTo(part.names, p.Field) })
+		return slices.ContainsFunc(o.Problems, func(p actors.Problem) bool { return viewserver.BelongsTo(part.names, p.Field) })
 	})
 	for _, i := range []int{wrong, asked, find(func(part formPart) bool { return part.name == o.Step })} {
 		if i >= 0 {

@@ -20,12 +20,12 @@ func ExampleStep() {
 			return views.Step(name).Render(templ.WithChildren(ctx, content), w)
 		})
 	}
-	for _, outcome := range []views.Outcome{
+	for _, outcome := range []submitted{
 		{Rerender: "next:what", Step: "when"},
 		{Step: "what", Problems: []actors.Problem{{Field: "day", Message: "This day is taken."}}},
 	} {
 		var page strings.Builder
-		err := printForm(&page, func(id string) *views.Outcome { outcome.Form = id; return &outcome },
+		err := printForm(&page, func(id string) *submitted { outcome.Form = id; return &outcome },
 			step("when", input("date", "day", nil)), step("what", input("text", "tags", nil)))
 		fmt.Println(regexp.MustCompile(`<div[^>]*>`).FindAllString(page.String(), -1), err)
 	}

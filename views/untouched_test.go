@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -232,7 +233,7 @@ func instants(value any) any {
 func TestS41_UntouchedValueComesBackTheSame(t *testing.T) {
 	failures := 0
 	for _, c := range allTrials(t, 42) {
-		r := requestOf(t, renderForm(t, Samples, views.Page{Language: c.language}, c.render))
+		r := requestOf(t, renderForm(t, Samples, viewserver.Page{Language: c.language}, c.render))
 		refusal := r.press("")
 		refusal.Language = c.language
 		if !c.wantUnchanged(t, r) || !c.wantUnchanged(t, requestOf(t, renderForm(t, Samples, refusal, c.render))) {
@@ -247,7 +248,7 @@ func TestS41_BrowserAcceptsAndSendsUntouchedValues(t *testing.T) {
 	p, trials := chromiumtest.Open(t).Visitor(t), allTrials(t, 7)
 	var page strings.Builder
 	for _, c := range trials {
-		page.WriteString(renderForm(t, Samples, views.Page{Language: c.language}, c.render))
+		page.WriteString(renderForm(t, Samples, viewserver.Page{Language: c.language}, c.render))
 	}
 	quoted, err := json.Marshal(page.String())
 	if err != nil {
@@ -276,7 +277,7 @@ func TestS41_TimeKeepsItsOffsetUntilTheUserChangesIt(t *testing.T) {
 	}
 	first := time.Date(2026, 10, 25, 0, 30, 0, 0, time.UTC).In(berlin) // 02:30, before the clocks go back
 	c := trial{field: "Time", value: first, element: "type=datetime-local", location: berlin}
-	r := requestOf(t, renderForm(t, Samples, views.Page{}, c.render))
+	r := requestOf(t, renderForm(t, Samples, viewserver.Page{}, c.render))
 	c.wantUnchanged(t, r)
 
 	c.value, c.want = first.Add(time.Hour), first // the template has the second 02:30 by now
@@ -292,7 +293,7 @@ func TestS41_RecordChangesNoOrdinaryInput(t *testing.T) {
 		if c.field == "MaybeTime" || strings.Contains(c.element, "datetime") && isAmbiguous(c.value) {
 			continue
 		}
-		r := requestOf(t, renderForm(t, Samples, views.Page{Language: c.language}, c.render))
+		r := requestOf(t, renderForm(t, Samples, viewserver.Page{Language: c.language}, c.render))
 		var inputs [2]Sample
 		for i, r := range []request{r, r.with(form.FieldShown)} {
 			if _, err := form.Of(reflect.TypeFor[Sample]()).Decode(r.values(), form.Options{Language: c.language, Location: c.location}, &inputs[i]); err != nil {

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/net/html/atom"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/views"
 	. "github.com/lockstep-go/lockstep/views/testdata/fixture"
@@ -26,6 +27,7 @@ var update = flag.Bool("update", false, "write the golden files")
 
 // store has the committed state of actors, and answers for the Query policy.
 type store struct {
+	typ    actors.AnyType // if nil, it has the types of package fixture
 	states map[actors.Address]any
 	refuse error // for all reads
 	reads  int
@@ -46,6 +48,25 @@ func (s *store) MayQuery(_ context.Context, r actors.Request) error {
 	s.asked = append(s.asked, r.Operation)
 	if slices.Contains(s.denied, r.Operation) {
 		return actors.ErrUnauthorized
+	}
+	return nil
+}
+
+func (s *store) Snapshots(_ context.Context, of []actors.Address) (all []actors.Snapshot, _ error) {
+	for _, a := range of {
+		all = append(all, s.snapshot(a.Type, a.ID))
+	}
+	return all, s.refuse
+}
+
+func (s *store) Definition(typ string) *actors.Definition {
+	if s.typ != nil {
+		return s.typ.Definition()
+	}
+	for _, known := range []actors.AnyType{Carts, Stocks, Oddities} {
+		if known.Definition().Name == typ {
+			return known.Definition()
+		}
 	}
 	return nil
 }
@@ -81,22 +102,15 @@ func sealer(t testing.TB) *wire.Sealer {
 	return s
 }
 
-func page(t testing.TB, s *store) views.Page {
-	return views.Page{
+func page(t testing.TB, s *store) viewserver.Page {
+	return viewserver.Page{
 		Reader: s, Sealer: sealer(t), Build: "b1", Viewer: "v1", Static: "/team/lockstep/static/d1", Logger: slog.New(slog.DiscardHandler),
 	}
 }
 
-func pusher(t testing.TB, s *store) *views.Renderer {
+func pusher(t testing.TB, s *store) wire.Renderer {
 	t.Helper()
-	r, err := views.NewRenderer(func(typ string) *actors.Definition {
-		for _, known := range []actors.AnyType{Carts, Stocks, Oddities} {
-			if known.Definition().Name == typ {
-				return known.Definition()
-			}
-		}
-		return nil
-	}, page(t, s))
+	r, err := viewserver.Views.NewRenderer(page(t, s))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -106,7 +120,7 @@ func pusher(t testing.TB, s *store) *views.Renderer {
 // render renders a page for a viewer.
 func render(t testing.TB, s *store, v Viewer, c templ.Component) string {
 	t.Helper()
-	text, err := renderIn(views.WithPage(WithViewer(t.Context(), v), page(t, s)), c)
+	text, err := renderIn(viewserver.Views.WithPage(WithViewer(t.Context(), v), page(t, s)), c)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +137,7 @@ func renderIn(ctx context.Context, c templ.Component) (string, error) {
 // inside renders children in the Object of an actor.
 func inside[S any](t testing.TB, s *store, ref actors.Ref[S], children ...templ.Component) (string, error) {
 	t.Helper()
-	return insideOf(views.WithPage(t.Context(), page(t, s)), ref, children...)
+	return insideOf(viewserver.Views.WithPage(t.Context(), page(t, s)), ref, children...)
 }
 
 func insideOf[S any](ctx context.Context, ref actors.Ref[S], children ...templ.Component) (string, error) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 // headerPage is the header in which the library's script names the path and query of its page.
@@ -147,7 +147,7 @@ func (p *post) stays(next string) bool {
 // the address that the server saw. The Referer has the browser's, which is longer behind a proxy that strips a prefix, but it can be missing
 // or cut, and after a refusal it names the POST.
 func (p *post) pageOfForm() string {
-	page := form.ParseKey(p.form.Get(views.FieldKey)).Page
+	page := form.ParseKey(p.form.Get(viewserver.FieldKey)).Page
 	if senderOf(p.r) == pageScript {
 		page = p.r.Header.Get(headerPage)
 	} else if from, err := url.Parse(p.r.Referer()); err == nil && from.Host != "" && p.isOwnOrigin(from) {

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/ellipsis"
 	"github.com/lockstep-go/lockstep/internal/form"
-	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 const (
@@ -119,7 +119,7 @@ func (p *post) addValue(name, value string) {
 func (p *post) withoutFiles() *post {
 	values := maps.Clone(p.form)
 	maps.DeleteFunc(values, func(name string, _ []string) bool {
-		field, _ := p.input.Field(strings.TrimPrefix(name, views.FieldKept))
+		field, _ := p.input.Field(strings.TrimPrefix(name, viewserver.FieldKept))
 		return field.IsFile
 	})
 	return &post{route: p.route, w: p.w, r: p.r, contentType: p.contentType, form: values, isPartial: true}

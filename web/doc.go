@@ -1,5 +1,7 @@
-// Package web is the HTTP side of Lockstep. It renders pages, handles forms and serves the connections of open pages, through handlers
-// that you put on your own router:
+// Package web is the HTTP side of Lockstep. Most applications call [New], [Live.Mount], [Live.Page], [WriteCommand] or [Action] with an
+// [Answer], and [Live.Serve].
+//
+// The package renders pages, handles forms and serves the connections of open pages, through handlers that you put on your own router:
 //
 //	live, err := web.New(rt, web.Config{Keys: keys, Identify: identify})
 //	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 // A key belongs to the person (S35). What the database stores is a hash that includes a session, because the stored keys of all releases
@@ -77,7 +77,7 @@ type storedKeys struct {
 
 // sentKey returns the key of the request as it was sent, or "".
 func (p *post) sentKey() string {
-	return cmp.Or(p.form.Get(views.FieldKey), p.r.Header.Get("Idempotency-Key"))
+	return cmp.Or(p.form.Get(viewserver.FieldKey), p.r.Header.Get("Idempotency-Key"))
 }
 
 // senders are the identities that a request has to do with.
@@ -92,7 +92,7 @@ type senders struct {
 func (p *post) identify() senders {
 	if p.senders == nil || p.senders.key != p.sentKey() {
 		p.senders = &senders{now: p.live.cfg.Identify(p.r), key: p.sentKey()}
-		p.senders.sealed, p.senders.isSealed = p.live.identities.open(form.ParseKey(p.form.Get(views.FieldKey)).Visitor)
+		p.senders.sealed, p.senders.isSealed = p.live.identities.open(form.ParseKey(p.form.Get(viewserver.FieldKey)).Visitor)
 	}
 	return *p.senders
 }
@@ -108,7 +108,7 @@ func (s senders) first() Identity {
 
 // otherKey returns a second hash under which an earlier request may be stored, or "".
 func (p *post) otherKey() string {
-	who, key := p.identify(), form.ParseKey(p.form.Get(views.FieldKey))
+	who, key := p.identify(), form.ParseKey(p.form.Get(viewserver.FieldKey))
 	switch {
 	case p.keys.keyScope(p.r) == "":
 		return ""

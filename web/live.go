@@ -19,9 +19,11 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/executable"
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
+	"github.com/lockstep-go/lockstep/internal/hub"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/origin"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -49,7 +51,7 @@ type Runtime interface {
 
 // engine has the methods of a Runtime that applications do not call. Package runtime describes them.
 type engine interface {
-	realtime.Source
+	hub.Source
 	SingleOwner() bool
 
 	// For forms.
@@ -169,7 +171,7 @@ type Config struct {
 	Compare    time.Duration // between two comparisons with the database, 1 s; disabled if the runtime is the single owner
 	Resyncs    int           // pages that are answered at the same time, 16; if 512 times as many wait, the others are told to return later
 
-	// Limits of the hub, see realtime.Config.
+	// Limits of the hub.
 	MaxConns     int // open connections, 50,000
 	MaxConnsEach int // open connections of one principal, one session, or one address of strangers, 200
 	MaxScopes    int // objects on one page, 1,000
@@ -183,7 +185,7 @@ type Live struct {
 	cfg     Config
 	log     *slog.Logger
 	sealer  *wire.Sealer
-	hub     *realtime.Hub
+	hub     *hub.Hub
 	origins origin.Set
 	static  string // address of the files that browsers load
 	mount   string // the base path if At made this Live, otherwise ""
@@ -240,7 +242,7 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 		errs[6] = errors.New("Config.MaxValues, MaxNameBytes, MaxChecks and MaxUnusedBytes must not be negative")
 	}
 	if l.sealer == nil {
-		errs[4] = views.Check()
+		errs[4] = viewserver.Views.Check()
 	} else {
 		errs[4] = l.makeHub()
 	}
@@ -252,14 +254,14 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 }
 
 func (l *Live) makeHub() (err error) {
-	var places realtime.Presence
+	var places hub.Presence
 	if l.cfg.Person != nil {
 		if l.visitors, err = newVisitors(l); err != nil {
 			return err
 		}
 		places = l.visitors
 	}
-	pushed, err := views.NewRenderer(l.rt.Definition, l.page(Identity{}))
+	pushed, err := viewserver.Views.NewRenderer(l.page(Identity{}))
 	if err != nil {
 		return err
 	}
@@ -267,7 +269,7 @@ func (l *Live) makeHub() (err error) {
 	if l.rt.SingleOwner() {
 		compare = cmp.Or(compare, -1) // every commit is this process's own
 	}
-	l.hub, err = realtime.New(realtime.Config{
+	l.hub, err = hub.New(hub.Config{
 		Source: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
 		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
 		Subscribe: l.cfg.Subscribe, Origins: l.cfg.Origins, Logger: l.log,
@@ -281,8 +283,8 @@ func (l *Live) makeHub() (err error) {
 }
 
 // page returns what components need to render a page for a visitor.
-func (l *Live) page(who Identity) views.Page {
-	p := views.Page{
+func (l *Live) page(who Identity) viewserver.Page {
+	p := viewserver.Page{
 		Reader: l.rt, Sealer: l.sealer, Build: l.cfg.Build, Static: l.static, Logger: l.log,
 		Viewer: l.sealer.Viewer(who.Principal, who.Session) + l.mount,
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/internal/hub"
 	"github.com/lockstep-go/lockstep/static"
 )
 
@@ -55,7 +55,7 @@ func (l *Live) At(path string, renderError func(http.ResponseWriter, *http.Reque
 // nameMount is middleware that notifies the hub of the mount at which a request arrived.
 func (l *Live) nameMount(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		next.ServeHTTP(w, r.WithContext(realtime.WithMount(r.Context(), l.mount)))
+		next.ServeHTTP(w, r.WithContext(hub.WithMount(r.Context(), l.mount)))
 	})
 }
 

@@ -16,8 +16,8 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/usererror"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
-	"github.com/lockstep-go/lockstep/views"
 )
 
 // PageFunc returns the component of a page. An error is answered with an error page.
@@ -57,7 +57,7 @@ func (l *Live) handler(h http.HandlerFunc) http.HandlerFunc { return l.traced(l.
 const headerForm = "Lockstep-Form"
 
 // pageFor returns what components need to render the page of a request.
-func (l *Live) pageFor(r *http.Request) views.Page {
+func (l *Live) pageFor(r *http.Request) viewserver.Page {
 	mistake.ReportUnused(r.Context(), l.log)
 	who := l.cfg.Identify(r)
 	page := l.page(who)
@@ -92,7 +92,7 @@ func (l *Live) show(w http.ResponseWriter, r *http.Request, show PageFunc, statu
 
 // render renders a page into body, and reports whether it is for one visitor only. If the form of an outcome is missing, it can be in a
 // lazy Object. Only then does the page wait for those.
-func (l *Live) render(r *http.Request, show PageFunc, page views.Page, body *bytes.Buffer) (private bool, err error) {
+func (l *Live) render(r *http.Request, show PageFunc, page viewserver.Page, body *bytes.Buffer) (private bool, err error) {
 	private, err = l.renderOnce(r, show, page, body)
 	if o := page.Outcome; err == nil && o != nil && o.Form != "" &&
 		bytes.Contains(body.Bytes(), []byte(" data-ls-lazy=")) && !bytes.Contains(body.Bytes(), []byte(` data-ls-form="`+o.Form+`"`)) {
@@ -103,9 +103,9 @@ func (l *Live) render(r *http.Request, show PageFunc, page views.Page, body *byt
 	return private, err
 }
 
-func (l *Live) renderOnce(r *http.Request, show PageFunc, page views.Page, body *bytes.Buffer) (private bool, err error) {
+func (l *Live) renderOnce(r *http.Request, show PageFunc, page viewserver.Page, body *bytes.Buffer) (private bool, err error) {
 	page.Sealed = func() error { private = true; return nil }
-	r = r.WithContext(views.WithPage(r.Context(), page))
+	r = r.WithContext(viewserver.Views.WithPage(r.Context(), page))
 	component, err := show(r)
 	if err == nil && component == nil {
 		err = errors.New("the function of the page returned neither a component nor an error")
@@ -161,8 +161,8 @@ func (l *Live) Middleware(next http.Handler) http.Handler {
 		out := &noStoreWriter{ResponseWriter: w, live: l, request: r, flash: flashReader{live: l, w: w, r: r}, body: noticeWriter{w: w}}
 		page := l.pageFor(r)
 		page.Sealed, page.Flash, page.TabFlashes = out.beforeToken, out.takeFlash, out.flash.leaveToTabs
-		page.Route = func() string { return routeOf(r) }     // of the request below
-		r = r.WithContext(views.WithPage(r.Context(), page)) // an http.ServeMux sets the pattern in this request
+		page.Route = func() string { return routeOf(r) }                // of the request below
+		r = r.WithContext(viewserver.Views.WithPage(r.Context(), page)) // an http.ServeMux sets the pattern in this request
 		next.ServeHTTP(out, r)
 		out.body.end()
 	})

@@ -9,8 +9,9 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/hub"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/internal/presence"
@@ -19,7 +20,8 @@ import (
 // maxPresent limits the rows that are read of one place.
 const maxPresent = 10_000
 
-// visitors connects pages, the hub and the tracker. It implements views.Visitors and realtime.Presence.
+// visitors connects pages, the hub and the tracker. It implements viewserver.Visitors and hub.Presence, and is the source
+// of the query of presence.
 type visitors struct {
 	live    *Live
 	store   store.Presence
@@ -29,17 +31,17 @@ type visitors struct {
 // newVisitors adds the query of presence to the runtime.
 func newVisitors(l *Live) (*visitors, error) {
 	v := &visitors{live: l, store: l.rt.Presence(), tracker: presence.New(l.rt.Presence(), l.log)}
-	return v, l.rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{views.PresenceQuery()}, Source: v})
+	return v, l.rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{viewserver.Views.PresenceQuery()}, Source: v})
 }
 
-// IsPlace implements realtime.Presence.
+// IsPlace implements hub.Presence.
 func (v *visitors) IsPlace(a actors.Address) bool {
-	return a.Type == views.PresenceQuery().Definition().Name
+	return a.Type == viewserver.Views.PresenceQuery().Definition().Name
 }
 
-// Enter implements realtime.Presence. It passes on only what every database accepts, because one refused row would fail the writes of
+// Enter implements hub.Presence. It passes on only what every database accepts, because one refused row would fail the writes of
 // all people. Users choose names and pictures, so those are no reason to leave a person out.
-func (v *visitors) Enter(ctx context.Context, at actors.Address) (realtime.Stay, error) {
+func (v *visitors) Enter(ctx context.Context, at actors.Address) (hub.Stay, error) {
 	who := v.live.cfg.Person(ctx)
 	if who.ID == "" {
 		return nil, nil
@@ -62,7 +64,7 @@ func storable(text string, limit int) string {
 	return strings.ReplaceAll(strings.ToValidUTF8(text[:min(len(text), limit)], ""), "\x00", "")
 }
 
-// PersonID implements views.Visitors.
+// PersonID implements viewserver.Visitors.
 func (v *visitors) PersonID(ctx context.Context) string {
 	if id := v.live.cfg.Person(ctx).ID; actors.CheckID(id) == nil {
 		return id
@@ -70,12 +72,12 @@ func (v *visitors) PersonID(ctx context.Context) string {
 	return ""
 }
 
-// MayFollow implements views.Visitors.
+// MayFollow implements viewserver.Visitors.
 func (v *visitors) MayFollow(ctx context.Context, place actors.Address) bool {
 	return v.live.hub.MayFollow(ctx, place)
 }
 
-// People implements views.Visitors. A person with pages in several processes is listed once (P1).
+// People returns who is at a place, and asks no policy. A person with pages in several processes is listed once (P1).
 func (v *visitors) People(ctx context.Context, place views.Place) ([]views.Person, error) {
 	rows, err := v.store.ReadPresence(ctx, string(place), maxPresent)
 	if err != nil {

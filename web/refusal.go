@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form/editform"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -98,10 +99,10 @@ func (p *post) refuse(err error) {
 	if senderOf(p.r) == browser && (why.Code == CodeNotKnown || why.Code == CodeKeyUsed) { // the library's script knows that itself
 		p.edit.NoteMayBeStored()
 	}
-	outcome := &views.Outcome{Code: why.Code, Text: why.Text, Field: why.Field, Details: detailsOf(why.Error), Problems: why.fields}
+	outcome := &viewserver.Outcome{Code: why.Code, Text: why.Text, Field: why.Field, Details: detailsOf(why.Error), Problems: why.fields}
 	switch isBrowser := senderOf(p.r) == browser; {
 	case isBrowser && why.Code == CodeNotKnown: // the next submit must be compared with the stored one
-		outcome.Key = p.form.Get(views.FieldKey)
+		outcome.Key = p.form.Get(viewserver.FieldKey)
 	case isBrowser && why.Code == CodeKeyUsed && len(why.fields) > 0: // a form with wrong fields shows only those
 		outcome.Problems = append(slices.Clip(why.fields), actors.Problem{Code: why.Code, Message: why.Text})
 	}
@@ -129,7 +130,7 @@ func (p *post) refuse(err error) {
 }
 
 // mentionDroppedFiles adds to an outcome that the form has lost files for another reason than their own. The library's script still has them.
-func (p *post) mentionDroppedFiles(o *views.Outcome) {
+func (p *post) mentionDroppedFiles(o *viewserver.Outcome) {
 	hasDropped := p.attached.refusal != nil || o.Code == CodeOtherUser && len(p.attached.problems) > 0
 	if !hasDropped || senderOf(p.r) != browser {
 		return
@@ -143,7 +144,7 @@ func (p *post) mentionDroppedFiles(o *views.Outcome) {
 // rerender answers a request to render the form again. For views.NextStep, wrong is what a submit would be refused for. The rejection
 // of a fill function is the answer if the page has no form any more, and may be nil.
 func (p *post) rerender(wrong, rejection error) {
-	outcome := &views.Outcome{Rerender: cmp.Or(clip(p.form.Get(views.FieldRerender)), "form")}
+	outcome := &viewserver.Outcome{Rerender: cmp.Or(clip(p.form.Get(views.FieldRerender)), "form")}
 	page, err := p.renderAgain(outcome)
 	switch wrong = p.beforeStep(outcome, wrong); {
 	case err != nil:
@@ -168,7 +169,7 @@ func (p *post) rerender(wrong, rejection error) {
 
 // renderAgain returns the page of Answer.Again with an outcome and the visitor's entries, or nil if there is no such page, or if the
 // visitor may not have it (S33). It returns errOtherRecord in place of a page that has the entries in the form of another record.
-func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
+func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 	if p.answer.Again == nil || !p.isAllowed {
 		return nil, nil
 	}
@@ -176,7 +177,7 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 		return nil, nil
 	}
 	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
-	outcome.Form, outcome.Values, outcome.Files = p.form.Get(views.FieldForm), p.entries(), p.keptFiles()
+	outcome.Form, outcome.Values, outcome.Files = p.form.Get(viewserver.FieldForm), p.entries(), p.keptFiles()
 	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
 	page := p.live.pageFor(p.r)
 	page.Outcome, page.Address = outcome, p.pageOfForm()
@@ -190,8 +191,8 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	if err := p.renderForSentRecord(ctx, page, body); err != nil {
 		return nil, err
 	}
-	html, hasForm, absent := outcome.Reveal(body.Bytes())
-	if sent := p.form.Get(views.FieldForm); outcome.Form != sent && senderOf(p.r) == pageScript { // it looks for the id that its page has
+	html, hasForm, absent := viewserver.Views.Reveal(outcome, body.Bytes())
+	if sent := p.form.Get(viewserver.FieldForm); outcome.Form != sent && senderOf(p.r) == pageScript { // it looks for the id that its page has
 		html = []byte(strings.NewReplacer(sent, outcome.Form, outcome.Form, sent).Replace(string(html)))
 	}
 	p.warnAboutAgain(hasForm, absent)
@@ -204,7 +205,7 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 // renderForSentRecord renders the page of Answer.Again, with the outcome in the form that has the sent hidden id. In a loop, that can be
 // another form than the sent one. It returns errOtherRecord if the sent form is for another record and no other form has taken its own, as
 // in a page that shows the first record of a queue.
-func (p *post) renderForSentRecord(ctx context.Context, page views.Page, body *bytes.Buffer) error {
+func (p *post) renderForSentRecord(ctx context.Context, page viewserver.Page, body *bytes.Buffer) error {
 	render := func() (forms form.Page, err error) {
 		body.Reset()
 		_, err = p.live.render(p.r.WithContext(form.WithPage(ctx, &forms)), p.answer.Again, page, body)

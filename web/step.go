@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -16,7 +17,7 @@ func (p *post) isNextStep() bool {
 
 // beforeStep returns an error without the wrong fields that the visitor has not reached, or nil if nothing is left. Only the template knows
 // the step of a field, so the outcome must have been rendered.
-func (p *post) beforeStep(rendered *views.Outcome, err error) error {
+func (p *post) beforeStep(rendered *viewserver.Outcome, err error) error {
 	if err == nil {
 		return nil
 	}

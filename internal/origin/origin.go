@@ -1,4 +1,4 @@
-// Package origin decides whether a request comes from a page of this application or from another website. Package realtime
+// Package origin decides whether a request comes from a page of this application or from another website. The hub
 // uses it for sockets, package web for forms.
 package origin
 

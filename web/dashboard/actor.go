@@ -185,9 +185,9 @@ func (d actorData) progressOf(v view, w runtime.StartedWork) templ.Component {
 	}
 	switch {
 	case w.Kind == "effect" && len(d.Effects) < runtime.MaxActorItems:
-		return State(Done, "ended")
+		return stateLabel(shapeDone, "ended")
 	case w.Kind == "message" && len(d.Sends) < runtime.MaxActorItems:
-		return State(Done, "delivered")
+		return stateLabel(shapeDone, "delivered")
 	}
 	return templ.NopComponent
 }
@@ -195,61 +195,61 @@ func (d actorData) progressOf(v view, w runtime.StartedWork) templ.Component {
 func (d actorData) effectProgress(v view, e runtime.PendingEffect) templ.Component {
 	switch {
 	case e.Failed:
-		return State(Failed, "given up: "+errorText(d.EffectErrors[e.ID], e.ErrorKind))
+		return stateLabel(shapeFailed, "given up: "+errorText(d.EffectErrors[e.ID], e.ErrorKind))
 	case e.Claimed:
-		return State(Running, fmt.Sprint("attempt ", e.Attempts))
+		return stateLabel(shapeRunning, fmt.Sprint("attempt ", e.Attempts))
 	case e.ErrorKind != "":
-		return State(Retrying, fmt.Sprintf("%s, attempt %d %s", errorText(d.EffectErrors[e.ID], e.ErrorKind), e.Attempts+1, v.dueIn(e.DueAt)))
+		return stateLabel(shapeRetrying, fmt.Sprintf("%s, attempt %d %s", errorText(d.EffectErrors[e.ID], e.ErrorKind), e.Attempts+1, v.dueIn(e.DueAt)))
 	}
-	return State(Waiting, "in queue "+e.Queue)
+	return stateLabel(shapeWaiting, "in queue "+e.Queue)
 }
 
 func sendProgress(s runtime.PendingSend) templ.Component {
 	if s.Tries > 0 {
-		return State(Retrying, "not accepted yet")
+		return stateLabel(shapeRetrying, "not accepted yet")
 	}
-	return State(Waiting, "on its way")
+	return stateLabel(shapeWaiting, "on its way")
 }
 
 // resultOf shows what has become of a message. The duration is from its arrival to its commit.
 func (d actorData) resultOf(m runtime.MessageSummary) templ.Component {
 	switch {
 	case m.Status == "dead":
-		return State(Failed, "given up")
+		return stateLabel(shapeFailed, "given up")
 	case m.Status == "rejected":
-		return State(Rejected, m.ErrorKind)
+		return stateLabel(shapeRejected, m.ErrorKind)
 	case m.Status == "completed":
-		return State(Done, duration(m.FinishedAt.Sub(m.EnqueuedAt))+textIf(m.Attempts > 1, fmt.Sprintf(", %d attempts", m.Attempts)))
+		return stateLabel(shapeDone, duration(m.FinishedAt.Sub(m.EnqueuedAt))+textIf(m.Attempts > 1, fmt.Sprintf(", %d attempts", m.Attempts)))
 	case m.ID == d.Message && d.Process != "":
-		return State(Running, "running")
+		return stateLabel(shapeRunning, "running")
 	case m.Attempts > 0:
-		return State(Retrying, fmt.Sprintf("attempt %d failed", m.Attempts))
+		return stateLabel(shapeRetrying, fmt.Sprintf("attempt %d failed", m.Attempts))
 	}
-	return State(Waiting, "waiting")
+	return stateLabel(shapeWaiting, "waiting")
 }
 
 // messageOutcome returns the heading of a message's end, a note for it, and its tone.
-func messageOutcome(v view, m *runtime.Message) (title, note string, tone Tone) {
+func messageOutcome(v view, m *runtime.Message) (title, note string, tone toneKind) {
 	after := "after " + duration(m.FinishedAt.Sub(m.EnqueuedAt)) + textIf(m.Attempts > 1, fmt.Sprintf(" and %d attempts", m.Attempts))
 	switch cmp.Or(m.WaitsFor, m.Status) {
 	case "completed":
-		return "Committed", after, Normal
+		return "Committed", after, toneNormal
 	case "rejected":
-		return "Rejected", after, Normal
+		return "Rejected", after, toneNormal
 	case "dead":
-		return "Given up", after, Bad
+		return "Given up", after, toneBad
 	case "running":
-		return "Running", fmt.Sprint("attempt ", m.Attempts), Normal
+		return "Running", fmt.Sprint("attempt ", m.Attempts), toneNormal
 	case "retry":
-		return "Failed", fmt.Sprintf("attempt %d %s", m.Attempts+1, v.dueIn(m.AvailableAt)), Warn
+		return "Failed", fmt.Sprintf("attempt %d %s", m.Attempts+1, v.dueIn(m.AvailableAt)), toneWarn
 	case "paused":
-		return "Waits until the actor is resumed", "", Warn
+		return "Waits until the actor is resumed", "", toneWarn
 	case "earlier_message":
-		return "Waits for an earlier message", "", Normal
+		return "Waits for an earlier message", "", toneNormal
 	case "not_yet_available":
-		return "Waits until it is due", v.clock(m.AvailableAt), Normal
+		return "Waits until it is due", v.clock(m.AvailableAt), toneNormal
 	}
-	return "Waits for a worker", "since " + v.clock(m.AvailableAt), Normal
+	return "Waits for a worker", "since " + v.clock(m.AvailableAt), toneNormal
 }
 
 // messageSenders names the origins of messages.

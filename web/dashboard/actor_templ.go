@@ -251,7 +251,7 @@ func actorProblem(v view, p actorParams, d actorData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = verdict(Warn, "Paused since "+v.clock(d.PausedAt)+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneWarn, "Paused since "+v.clock(d.PausedAt)+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -287,7 +287,7 @@ func actorProblem(v view, p actorParams, d actorData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = verdict(Warn, fmt.Sprintf("Message “%s” has failed %d %s.", operationLabel(d.Operation), d.Attempts, plural(d.Attempts, "time", "times"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneWarn, fmt.Sprintf("Message “%s” has failed %d %s.", operationLabel(d.Operation), d.Attempts, plural(d.Attempts, "time", "times"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -323,7 +323,7 @@ func actorProblem(v view, p actorParams, d actorData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = verdict(Bad, "Messages of this actor were given up.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneBad, "Messages of this actor were given up.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -702,7 +702,7 @@ func actorTimeline(v view, p actorParams, d actorData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Messages, newest first", []Column{{"Time", "nowrap"}, {"Message", "main"}, {"Result", "key"}, {"No.", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var27), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Messages, newest first", []tableColumn{{"Time", "nowrap"}, {"Message", "main"}, {"Result", "key"}, {"No.", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var27), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1057,7 +1057,7 @@ func messageDetail(v view, d actorData, m *runtime.Message) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("What the message has started", []Column{{"Work", "main"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var47), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("What the message has started", []tableColumn{{"Work", "main"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var47), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1253,7 +1253,7 @@ func stateChanges(d actorData, m *runtime.Message, state *runtime.Revision) temp
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Changes of the state", []Column{{"Field", "main"}, {"Before", ""}, {"After", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var60), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Changes of the state", []tableColumn{{"Field", "main"}, {"Before", ""}, {"After", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var60), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1543,7 +1543,7 @@ func actorOutboxes(v view, d actorData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Effects and messages to other actors", []Column{{"Work", "main"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var70), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Effects and messages to other actors", []tableColumn{{"Work", "main"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var70), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1633,7 +1633,7 @@ func actorOutboxes(v view, d actorData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Reminders", []Column{{"Reminder", "main"}, {"Next", "key"}, {"Repeats", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var76), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Reminders", []tableColumn{{"Reminder", "main"}, {"Next", "key"}, {"Repeats", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var76), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

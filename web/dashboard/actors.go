@@ -104,25 +104,25 @@ func actorActivity(v view, a runtime.ActorStatus) templ.Component {
 	operation := operationLabel(a.Operation)
 	switch {
 	case !a.PausedAt.IsZero():
-		return State(Paused, "paused for "+v.since(a.PausedAt))
+		return stateLabel(shapePaused, "paused for "+v.since(a.PausedAt))
 	case a.Process != "":
-		return State(Running, operation)
+		return stateLabel(shapeRunning, operation)
 	case a.Blocked:
-		return State(Failed, fmt.Sprintf("run is blocked, attempt %d %s", a.Attempts+1, v.dueIn(a.DueAt)))
+		return stateLabel(shapeFailed, fmt.Sprintf("run is blocked, attempt %d %s", a.Attempts+1, v.dueIn(a.DueAt)))
 	case a.Attempts > 0:
-		return State(Retrying, fmt.Sprintf("%s, attempt %d %s", operation, a.Attempts+1, v.dueIn(a.DueAt)))
+		return stateLabel(shapeRetrying, fmt.Sprintf("%s, attempt %d %s", operation, a.Attempts+1, v.dueIn(a.DueAt)))
 	case a.DueAt.After(v.Now):
-		return State(Scheduled, operation+" "+v.dueIn(a.DueAt))
+		return stateLabel(shapeScheduled, operation+" "+v.dueIn(a.DueAt))
 	case a.Pending > 0:
-		return State(Waiting, operation+" has waited for "+v.since(a.DueAt))
+		return stateLabel(shapeWaiting, operation+" has waited for "+v.since(a.DueAt))
 	case a.DeadLetters:
-		return State(Failed, "has dead letters")
+		return stateLabel(shapeFailed, "has dead letters")
 	case a.Effect != "":
-		return State(Waiting, "effect "+a.Effect)
+		return stateLabel(shapeWaiting, "effect "+a.Effect)
 	case a.Reminder != "":
-		return State(Scheduled, operationLabel(a.Reminder)+" "+v.dueIn(a.ReminderAt))
+		return stateLabel(shapeScheduled, operationLabel(a.Reminder)+" "+v.dueIn(a.ReminderAt))
 	case a.Run == actors.RunUnfinished:
-		return State(Waiting, "run waits")
+		return stateLabel(shapeWaiting, "run waits")
 	}
 	return softText("asleep")
 }

@@ -245,7 +245,7 @@ func actorsPage(v view, p actorsParams, d actorsData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Actors", []Column{{"Actor", "main"}, {"Now", "key"}, {"Messages", "num"}, {"Revision", "num"}, {"Process", ""}, {"Last used", "num"}, {"Pages open", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Actors", []tableColumn{{"Actor", "main"}, {"Now", "key"}, {"Messages", "num"}, {"Revision", "num"}, {"Process", ""}, {"Last used", "num"}, {"Pages open", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

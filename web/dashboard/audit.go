@@ -160,14 +160,14 @@ func auditObject(e runtime.AuditEntry) (name, path string) {
 	return e.Resource + " " + e.ResourceID, path
 }
 
-func auditOutcome(e runtime.AuditEntry) (Shape, string) {
+func auditOutcome(e runtime.AuditEntry) (shapeKind, string) {
 	switch e.Outcome {
 	case runtime.AuditDone:
-		return Done, cmp.Or(e.Summary, "done")
+		return shapeDone, cmp.Or(e.Summary, "done")
 	case runtime.AuditRefused:
-		return Warning, "refused by the policy"
+		return shapeWarning, "refused by the policy"
 	case runtime.AuditFailed:
-		return Failed, "failed: " + errorKind(e.Summary)
+		return shapeFailed, "failed: " + errorKind(e.Summary)
 	}
-	return Warning, "unknown"
+	return shapeWarning, "unknown"
 }

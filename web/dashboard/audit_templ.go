@@ -132,7 +132,7 @@ func auditPage(v view, p auditParams, d auditData) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if p.Arguments && !v.Inspect {
-			templ_7745c5c3_Err = verdict(Warn, "Arguments need the right to inspect.").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneWarn, "Arguments need the right to inspect.").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -252,7 +252,7 @@ func auditPage(v view, p auditParams, d auditData) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(auditOutcome(e)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(auditOutcome(e)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -263,7 +263,7 @@ func auditPage(v view, p auditParams, d auditData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Audit log", []Column{{"Time", "nowrap"}, {"Who", ""}, {"Action", "main"}, {"Reason", ""}, {"Result", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Audit log", []tableColumn{{"Time", "nowrap"}, {"Who", ""}, {"Action", "main"}, {"Reason", ""}, {"Result", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

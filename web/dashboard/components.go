@@ -11,81 +11,81 @@ import (
 	"github.com/a-h/templ"
 )
 
-// Tone is the color of a state or a graph. What is normal has none.
-type Tone string
+// toneKind is the color of a state or a graph. What is normal has none.
+type toneKind string
 
 // The tones.
 const (
-	Normal Tone = ""
-	Soft   Tone = "soft" // finished or unimportant
-	Good   Tone = "good"
-	Warn   Tone = "warn" // needs attention soon
-	Bad    Tone = "bad"  // needs attention now
+	toneNormal toneKind = ""
+	toneSoft   toneKind = "soft" // finished or unimportant
+	toneGood   toneKind = "good"
+	toneWarn   toneKind = "warn" // needs attention soon
+	toneBad    toneKind = "bad"  // needs attention now
 )
 
 // class returns the class of an element that has parts in this tone.
-func (t Tone) class() string {
-	if t == Normal {
+func (t toneKind) class() string {
+	if t == toneNormal {
 		return ""
 	}
 	return "is-" + string(t)
 }
 
 // shape returns the shape for a sentence in this tone.
-func (t Tone) shape() Shape {
+func (t toneKind) shape() shapeKind {
 	switch t {
-	case Bad:
-		return Failed
-	case Warn:
-		return Warning
-	case Good:
-		return Done
+	case toneBad:
+		return shapeFailed
+	case toneWarn:
+		return shapeWarning
+	case toneGood:
+		return shapeDone
 	}
-	return Waiting
+	return shapeWaiting
 }
 
-// Shape is the icon of a State. It also decides about the color.
-type Shape string
+// shapeKind is the icon of a stateLabel. It also decides about the color.
+type shapeKind string
 
 // The shapes.
 const (
-	Done      Shape = "done"
-	Running   Shape = "run"
-	Waiting   Shape = "wait"
-	Scheduled Shape = "clock"
-	Rejected  Shape = "no"
-	Retrying  Shape = "retry"
-	Paused    Shape = "pause"
-	Warning   Shape = "warn"
-	Failed    Shape = "dead"
+	shapeDone      shapeKind = "done"
+	shapeRunning   shapeKind = "run"
+	shapeWaiting   shapeKind = "wait"
+	shapeScheduled shapeKind = "clock"
+	shapeRejected  shapeKind = "no"
+	shapeRetrying  shapeKind = "retry"
+	shapePaused    shapeKind = "pause"
+	shapeWarning   shapeKind = "warn"
+	shapeFailed    shapeKind = "dead"
 )
 
-func (s Shape) tone() Tone {
+func (s shapeKind) tone() toneKind {
 	switch s {
-	case Done, Scheduled, Rejected:
-		return Soft
-	case Retrying, Paused, Warning:
-		return Warn
-	case Failed:
-		return Bad
+	case shapeDone, shapeScheduled, shapeRejected:
+		return toneSoft
+	case shapeRetrying, shapePaused, shapeWarning:
+		return toneWarn
+	case shapeFailed:
+		return toneBad
 	}
-	return Normal
+	return toneNormal
 }
 
-// Column is a column of a Table.
-type Column struct {
+// tableColumn is a column of a dataTable.
+type tableColumn struct {
 	Title string
 	// Class has any of these words: "num" aligns numbers, and "nowrap" keeps text on one line. On a phone, the first line of a row has the
 	// cells "main" and "key", "hide" is left out, and the others follow with their titles.
 	Class string
 }
 
-// Table shows its children, which are plain <tr> and <td> elements, below the titles of the columns. It gives each cell the class and
-// label of its column, so put the whole Table into a live component. The caption is for screen readers. Without rows it shows "None."
+// dataTable shows its children, which are plain <tr> and <td> elements, below the titles of the columns. It gives each cell the class and
+// label of its column, so put the whole dataTable into a live component. The caption is for screen readers. Without rows it shows "None."
 //
 // Rows that have an id keep their place while the operator points at the table. A link with the class "row" covers its whole row, and
 // aria-current="true" marks a row as selected.
-func Table(caption string, columns []Column) templ.Component {
+func dataTable(caption string, columns []tableColumn) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		var rows strings.Builder
 		children := templ.GetChildren(ctx)
@@ -101,8 +101,8 @@ func Table(caption string, columns []Column) templ.Component {
 var rowOrCell = regexp.MustCompile(`<t[rd]( [^>]*)?>`)
 
 // labelCells adds roles, classes and labels to rows. Browsers drop the implicit roles if CSS changes the layout of a table.
-func labelCells(rows string, columns []Column) string {
-	var rest []Column
+func labelCells(rows string, columns []tableColumn) string {
+	var rest []tableColumn
 	return rowOrCell.ReplaceAllStringFunc(rows, func(tag string) string {
 		name, attributes := tag[:3], tag[3:]
 		if name == "<tr" {

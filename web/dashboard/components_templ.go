@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "fmt"
 
-// State shows a text with an icon, so that color is not the only difference between states.
-func State(shape Shape, text string) templ.Component {
+// stateLabel shows a text with an icon, so that color is not the only difference between states.
+func stateLabel(shape shapeKind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -94,9 +94,9 @@ func State(shape Shape, text string) templ.Component {
 	})
 }
 
-// Spark shows values as a small line without axes, the oldest first. The label is for screen readers. Each mark is the index of a value that
+// sparkline shows values as a small line without axes, the oldest first. The label is for screen readers. Each mark is the index of a value that
 // gets a dashed line. Fewer than two values show nothing.
-func Spark(label string, values []float64, tone Tone, marks ...int) templ.Component {
+func sparkline(label string, values []float64, tone toneKind, marks ...int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -252,8 +252,8 @@ func Spark(label string, values []float64, tone Tone, marks ...int) templ.Compon
 	})
 }
 
-// Gauge shows how much of a limit is used, as a bar and a text like "5 of 16".
-func Gauge(used, limit int, tone Tone) templ.Component {
+// gaugeBar shows how much of a limit is used, as a bar and a text like "5 of 16".
+func gaugeBar(used, limit int, tone toneKind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -349,7 +349,7 @@ func Gauge(used, limit int, tone Tone) templ.Component {
 	})
 }
 
-func icon(shape Shape) templ.Component {
+func icon(shape shapeKind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -387,7 +387,7 @@ func icon(shape Shape) templ.Component {
 	})
 }
 
-func tableOf(caption string, columns []Column, rows string) templ.Component {
+func tableOf(caption string, columns []tableColumn, rows string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -713,7 +713,7 @@ func sectionTitle(title, note string) templ.Component {
 }
 
 // verdict states the most important thing on a page. Its children explain it.
-func verdict(tone Tone, sentence string) templ.Component {
+func verdict(tone toneKind, sentence string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1289,7 +1289,7 @@ func filterErrorPage(e *filterError) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = verdict(Bad, e.Error()).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = verdict(toneBad, e.Error()).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

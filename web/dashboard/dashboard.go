@@ -50,13 +50,13 @@ func RequireReason() Option { return func(d *dashboard) { d.requireReason = true
 func Name(name string) Option { return func(d *dashboard) { d.name = name } }
 
 // Page adds a tab with a page of the application, at a path like "payments". The rule of actors.Operators is asked about access
-// before show is called, also in a Public dashboard. The component appears below a heading with the title, and can use Table,
-// State, Spark and Gauge. The Readers rules decide about Objects in it, as on other pages.
+// before show is called, also in a Public dashboard. The component appears below a heading with the title. The
+// Readers rules decide about Objects in it, as on other pages.
 //
 // If there is a count function, it returns the number beside the title of the tab. It is called whenever an operator who has access
 // loads any page.
 //
-// To keep the page current, put its Table into a component of a live query. Its forms post to handlers of the application, where
+// To keep the page current, show its data in a component of a live query. Its forms post to handlers of the application, where
 // web.Live.CheckOrigin checks the origin, and runtime.Admin.Do asks the policy and writes the audit log.
 func Page(title, path string, access Access, show web.PageFunc, count ...func(context.Context) int) Option {
 	path = "/" + strings.Trim(path, "/")

@@ -1,5 +1,5 @@
 // Package dashboard serves live pages for operators from the application's own binary. They show what actors, workflows, jobs, queues, forms,
-// pages and processes do, name problems first, and let operators act.
+// pages and processes do, name problems first, and let operators act. Most applications call [Mount] with the option [Name]:
 //
 //	r.Group(func(r chi.Router) {
 //		r.Use(requireStaff) // the application's own sign-in
@@ -12,7 +12,7 @@
 // The prefix is the one that browsers see, also if a proxy strips it. Open pages connect to PREFIX/live, so the application's middleware sees these
 // connections too. A program can mount several dashboards. None loads anything from other hosts.
 //
-// The options are [Name], [ReadOnly], [RequireReason], [Public], [Page] and [ComponentStyles].
+// The other options are [ReadOnly], [RequireReason], [Public], [Page] and [ComponentStyles].
 //
 // # Pages
 //

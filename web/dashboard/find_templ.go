@@ -74,7 +74,7 @@ func findPage(v view, text string, found runtime.Found) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Results", []Column{{"Result", "main"}, {"Kind", "key"}, {"Last used", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Results", []tableColumn{{"Result", "main"}, {"Kind", "key"}, {"Last used", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

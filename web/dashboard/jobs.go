@@ -255,35 +255,35 @@ func attemptText(j runtime.ListedJob) string {
 	return textIf(j.Attempt > 0, number(j.Attempt)+textIf(j.MaxAttempts > 0, " of "+number(j.MaxAttempts)))
 }
 
-func (v view) jobState(j runtime.ListedJob) (Shape, string) {
+func (v view) jobState(j runtime.ListedJob) (shapeKind, string) {
 	switch {
 	case j.Paused:
-		return Paused, "paused"
+		return shapePaused, "paused"
 	case j.State == runtime.JobLater:
-		return Scheduled, "due " + v.clock(j.Time)
+		return shapeScheduled, "due " + v.clock(j.Time)
 	case j.State == runtime.JobRunning:
-		return Running, "running" + textIf(!j.Time.IsZero(), " for "+v.since(j.Time))
+		return shapeRunning, "running" + textIf(!j.Time.IsZero(), " for "+v.since(j.Time))
 	case j.State == runtime.JobRetrying:
-		return Retrying, "retry " + v.dueIn(j.Time)
+		return shapeRetrying, "retry " + v.dueIn(j.Time)
 	case j.State == runtime.JobGivenUp:
-		return Failed, "given up " + v.clock(j.Time)
+		return shapeFailed, "given up " + v.clock(j.Time)
 	case v.isLate(j.Time):
-		return Warning, "waiting for " + v.since(j.Time)
+		return shapeWarning, "waiting for " + v.since(j.Time)
 	}
-	return Waiting, "waiting for " + v.since(j.Time)
+	return shapeWaiting, "waiting for " + v.since(j.Time)
 }
 
-func (v view) scheduleState(s runtime.JobSchedule) (Shape, string) {
+func (v view) scheduleState(s runtime.JobSchedule) (shapeKind, string) {
 	switch {
 	case !s.StoppedSince.IsZero():
-		return Warning, "stopped, missed " + v.clock(s.StoppedSince)
+		return shapeWarning, "stopped, missed " + v.clock(s.StoppedSince)
 	case !s.EndedAt.IsZero():
-		return Rejected, "ended " + v.clock(s.EndedAt)
+		return shapeRejected, "ended " + v.clock(s.EndedAt)
 	}
-	return Scheduled, "next " + v.clock(s.Next)
+	return shapeScheduled, "next " + v.clock(s.Next)
 }
 
 // outcomeShapes has the icon for each JobSchedule.Outcome.
-var outcomeShapes = map[string]Shape{
-	"waiting": Waiting, "running": Running, "retrying": Retrying, "given_up": Failed, "finished": Done, "unknown": Rejected,
+var outcomeShapes = map[string]shapeKind{
+	"waiting": shapeWaiting, "running": shapeRunning, "retrying": shapeRetrying, "given_up": shapeFailed, "finished": shapeDone, "unknown": shapeRejected,
 }

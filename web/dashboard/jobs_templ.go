@@ -19,15 +19,15 @@ import (
 )
 
 var (
-	jobSummaryColumns = []Column{
+	jobSummaryColumns = []tableColumn{
 		{"Job", "main"}, {"For later", "num"}, {"Waiting", "num"}, {"Running", "num"}, {"Retrying", "num"}, {"Given up", "num"},
 		{"Longest wait", "num"}, {"Takes", "num"}, {"p99", "num"}, {"Attempts", "num"},
 	}
-	scheduleColumns = []Column{{"Schedule", "main"}, {"State", "key"}, {"Last run", "nowrap"}, {"Outcome", "nowrap"}, {"", "num"}}
+	scheduleColumns = []tableColumn{{"Schedule", "main"}, {"State", "key"}, {"Last run", "nowrap"}, {"Outcome", "nowrap"}, {"", "num"}}
 )
 
-func jobColumns(v view) []Column {
-	columns := []Column{{"", "tick"}, {"Job", "main"}, {"State", "key nowrap"}, {"Attempt", "num"}, {"Last error", "text"}, {"", "num"}}
+func jobColumns(v view) []tableColumn {
+	columns := []tableColumn{{"", "tick"}, {"Job", "main"}, {"State", "key nowrap"}, {"Attempt", "num"}, {"Last error", "text"}, {"", "num"}}
 	if v.ReadOnly {
 		return columns[1 : len(columns)-1]
 	}
@@ -171,7 +171,7 @@ func jobsPage(v view, _ struct{}, d jobsData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Schedules", scheduleColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Schedules", scheduleColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -306,7 +306,7 @@ func jobSummaryTable(v view, jobs []jobSummary) templ.Component {
 					}
 				}
 				if !job.Backlog.StoppedUntil.IsZero() {
-					templ_7745c5c3_Err = State(v.backlogState(job.Backlog, 0)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(v.backlogState(job.Backlog, 0)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -349,7 +349,7 @@ func jobSummaryTable(v view, jobs []jobSummary) templ.Component {
 							return templ_7745c5c3_Err
 						}
 						if state == runtime.JobGivenUp {
-							templ_7745c5c3_Err = State(Failed, n).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = stateLabel(shapeFailed, n).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
@@ -469,7 +469,7 @@ func jobSummaryTable(v view, jobs []jobSummary) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Jobs", jobSummaryColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Jobs", jobSummaryColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -551,7 +551,7 @@ func scheduleRow(v view, name string, s runtime.JobSchedule) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = State(v.scheduleState(s)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = stateLabel(v.scheduleState(s)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -573,7 +573,7 @@ func scheduleRow(v view, name string, s runtime.JobSchedule) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if s.Outcome != "" {
-			templ_7745c5c3_Err = State(outcomeShapes[s.Outcome], strings.ReplaceAll(s.Outcome, "_", " ")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = stateLabel(outcomeShapes[s.Outcome], strings.ReplaceAll(s.Outcome, "_", " ")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -889,7 +889,7 @@ func jobList(v view, p jobParams, d jobData, foundKey bool) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Schedules", scheduleColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var43), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Schedules", scheduleColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var43), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -924,7 +924,7 @@ func jobList(v view, p jobParams, d jobData, foundKey bool) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Jobs", jobColumns(v)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var44), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Jobs", jobColumns(v)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var44), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1085,13 +1085,13 @@ func jobNotes(v view, job jobSummary) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = verdict(Normal, "This program has no such job.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var51), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneNormal, "This program has no such job.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var51), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
 		if until := job.Backlog.StoppedUntil; !until.IsZero() {
-			templ_7745c5c3_Err = verdict(Warn, "Its queue is stopped until "+v.clock(until)+".").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneWarn, "Its queue is stopped until "+v.clock(until)+".").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1142,7 +1142,7 @@ func jobNotes(v view, job jobSummary) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = verdict(Warn, "A schedule has stopped.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var52), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = verdict(toneWarn, "A schedule has stopped.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var52), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -1373,7 +1373,7 @@ func jobRow(v view, p jobParams, j runtime.ListedJob) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = State(v.jobState(j)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = stateLabel(v.jobState(j)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1601,12 +1601,12 @@ func jobChoiceFields(v view, c jobChoice, plan jobPlan) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if j.Schedule != nil {
-					templ_7745c5c3_Err = State(v.scheduleState(*j.Schedule)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(v.scheduleState(*j.Schedule)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				} else {
-					templ_7745c5c3_Err = State(v.jobState(j)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(v.jobState(j)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -1618,7 +1618,7 @@ func jobChoiceFields(v view, c jobChoice, plan jobPlan) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Selected jobs", []Column{{"Job", "main"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var75), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Selected jobs", []tableColumn{{"Job", "main"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var75), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

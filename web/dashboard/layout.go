@@ -56,7 +56,7 @@ type ownTab struct {
 // badge is the number beside the title of a tab.
 type badge struct {
 	n       int
-	tone    Tone
+	tone    toneKind
 	meaning string
 }
 
@@ -146,17 +146,17 @@ func readBadges(ctx context.Context, s source, _ string) (map[string]badge, erro
 func badgesOf(s runtime.Status, load runtime.Load) map[string]badge {
 	c := s.Counts
 	badges := map[string]badge{
-		"/actors":       {c.Ready + c.Claimed + c.Delayed + c.Paused - s.JobActors, Normal, "with messages"},
-		"/runs":         {c.RunsUnfinished, Normal, "unfinished"},
-		jobsPath:        {s.JobsFailed, Bad, "given up"},
-		"/queues":       {c.EffectsPending, Normal, "unfinished effects"},
-		"/reminders":    {c.RemindersDue, Normal, "due"},
-		"/dead-letters": {c.DeadLettersOpen, Bad, "not retried"},
-		"/pages":        {load.Pages, Normal, "open"},
-		"/processes":    {s.Processes.Running, Normal, "running"},
+		"/actors":       {c.Ready + c.Claimed + c.Delayed + c.Paused - s.JobActors, toneNormal, "with messages"},
+		"/runs":         {c.RunsUnfinished, toneNormal, "unfinished"},
+		jobsPath:        {s.JobsFailed, toneBad, "given up"},
+		"/queues":       {c.EffectsPending, toneNormal, "unfinished effects"},
+		"/reminders":    {c.RemindersDue, toneNormal, "due"},
+		"/dead-letters": {c.DeadLettersOpen, toneBad, "not retried"},
+		"/pages":        {load.Pages, toneNormal, "open"},
+		"/processes":    {s.Processes.Running, toneNormal, "running"},
 	}
 	if n := c.EffectsFailed - s.JobsFailed; n > 0 {
-		badges["/queues"] = badge{n, Bad, "effects given up"}
+		badges["/queues"] = badge{n, toneBad, "effects given up"}
 	}
 	return badges
 }

@@ -888,7 +888,7 @@ func confirmationPage(f confirmationForm) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = verdict(Bad, f.mistake).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneBad, f.mistake).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -150,8 +150,8 @@ func (d lettersData) suggestions() (terms []string) {
 	return terms
 }
 
-func letterColumns(v view) []Column {
-	columns := []Column{{"", "tick"}, {"Actor", "main"}, {"Message", ""}, {"Error", ""}, {"Attempts", "num"}, {"Given up", "num key"}, {"", "num hide"}}
+func letterColumns(v view) []tableColumn {
+	columns := []tableColumn{{"", "tick"}, {"Actor", "main"}, {"Message", ""}, {"Error", ""}, {"Attempts", "num"}, {"Given up", "num key"}, {"", "num hide"}}
 	if v.ReadOnly {
 		return columns[1 : len(columns)-1]
 	}

@@ -186,7 +186,7 @@ func lettersPage(v view, p listParams, d lettersData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Dead letters", letterColumns(v)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Dead letters", letterColumns(v)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -361,7 +361,7 @@ func causeTable(v view, d lettersData) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if v.Now.Sub(c.Last) < time.Hour {
-					templ_7745c5c3_Err = State(Failed, capped(c.Count)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(shapeFailed, capped(c.Count)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -383,7 +383,7 @@ func causeTable(v view, d lettersData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Dead letters by cause", []Column{{"Message", "main"}, {"Last error", "text"}, {"First", "num"}, {"Last", "num"}, {"Open", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Dead letters by cause", []tableColumn{{"Message", "main"}, {"Last error", "text"}, {"First", "num"}, {"Last", "num"}, {"Open", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -116,34 +116,34 @@ func unlessZero[T comparable](format func(T) string, value T) string {
 }
 
 var pageStates = map[runtime.PageState]struct {
-	shape Shape
+	shape shapeKind
 	text  string
 }{
-	runtime.PageCurrent:      {Done, "current"},
-	runtime.PageSuspended:    {Scheduled, "follows nothing"},
-	runtime.PageDisconnected: {Rejected, "disconnected"},
-	runtime.PageRefused:      {Warning, "refused"},
-	runtime.PageNotNotified:  {Warning, "not notified"},
-	runtime.PageUnreadable:   {Failed, "read fails"},
-	runtime.PageRenderFailed: {Failed, "component fails"},
-	runtime.PageRendering:    {Warning, "slow update"},
-	runtime.PageNotReading:   {Warning, "does not read"},
-	runtime.PageUnanswered:   {Warning, "no answer"},
+	runtime.PageCurrent:      {shapeDone, "current"},
+	runtime.PageSuspended:    {shapeScheduled, "follows nothing"},
+	runtime.PageDisconnected: {shapeRejected, "disconnected"},
+	runtime.PageRefused:      {shapeWarning, "refused"},
+	runtime.PageNotNotified:  {shapeWarning, "not notified"},
+	runtime.PageUnreadable:   {shapeFailed, "read fails"},
+	runtime.PageRenderFailed: {shapeFailed, "component fails"},
+	runtime.PageRendering:    {shapeWarning, "slow update"},
+	runtime.PageNotReading:   {shapeWarning, "does not read"},
+	runtime.PageUnanswered:   {shapeWarning, "no answer"},
 }
 
-func stateOfConnection(c runtime.Connection) (Shape, string) {
+func stateOfConnection(c runtime.Connection) (shapeKind, string) {
 	s := pageStates[c.State]
-	return cmp.Or(s.shape, Warning), cmp.Or(s.text, string(c.State))
+	return cmp.Or(s.shape, shapeWarning), cmp.Or(s.text, string(c.State))
 }
 
-func toneOfConnection(c runtime.Connection) Tone {
+func toneOfConnection(c runtime.Connection) toneKind {
 	switch shape, _ := stateOfConnection(c); {
 	case c.State == runtime.PageCurrent:
-		return Good
+		return toneGood
 	case c.Behind:
 		return shape.tone()
 	}
-	return Normal
+	return toneNormal
 }
 
 // pageSteps has the class and the word for each verdict of a step.

@@ -262,7 +262,7 @@ func routeTable(v view, p livePagesParams, routes []runtime.RouteStatus) templ.C
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = Spark(number(r.Updates.Count)+" updates in the last hour", r.Updates.Minutes, Normal).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = sparkline(number(r.Updates.Count)+" updates in the last hour", r.Updates.Minutes, toneNormal).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -286,7 +286,7 @@ func routeTable(v view, p livePagesParams, routes []runtime.RouteStatus) templ.C
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Routes", []Column{{"Route", "main"}, {"Open", "num key"}, {"Behind", "num"}, {"Updates, last hour", "hide"}, {"Updates/s", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Routes", []tableColumn{{"Route", "main"}, {"Open", "num key"}, {"Behind", "num"}, {"Updates, last hour", "hide"}, {"Updates/s", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -294,7 +294,7 @@ func routeTable(v view, p livePagesParams, routes []runtime.RouteStatus) templ.C
 	})
 }
 
-var connectionColumns = []Column{{"Page", "main"}, {"User", ""}, {"State", "key"}, {"Unsent", "num"}, {"Host", ""}, {"Open for", "num"}}
+var connectionColumns = []tableColumn{{"Page", "main"}, {"User", ""}, {"State", "key"}, {"Unsent", "num"}, {"Host", ""}, {"Open for", "num"}}
 
 func connectionList(v view, p livePagesParams, pages runtime.Pages) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -459,7 +459,7 @@ func connectionList(v view, p livePagesParams, pages runtime.Pages) templ.Compon
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(stateOfConnection(c)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(stateOfConnection(c)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -511,7 +511,7 @@ func connectionList(v view, p livePagesParams, pages runtime.Pages) templ.Compon
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Connections", connectionColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Connections", connectionColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1037,7 +1037,7 @@ func componentTable(components []runtime.ComponentRate) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Components", []Column{{"Component", "main"}, {"Of", ""}, {"Renders/s", "num"}, {"Failed", "num"}, {"Size", "num"}, {"p99", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var48), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Components", []tableColumn{{"Component", "main"}, {"Of", ""}, {"Renders/s", "num"}, {"Failed", "num"}, {"Size", "num"}, {"p99", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var48), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1106,7 +1106,7 @@ func queryTable(v view, queries []runtime.QueryRate) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if len(q.WithoutTriggers) > 0 {
-					templ_7745c5c3_Err = State(Warning, "no triggers: "+strings.Join(q.WithoutTriggers, ", ")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(shapeWarning, "no triggers: "+strings.Join(q.WithoutTriggers, ", ")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -1229,7 +1229,7 @@ func queryTable(v view, queries []runtime.QueryRate) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Live queries", []Column{{"Query", "main"}, {"Tables", ""}, {"Open values", "num"}, {"Reads/min", "num"}, {"p99", "num key"}, {"Last error", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var56), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Live queries", []tableColumn{{"Query", "main"}, {"Tables", ""}, {"Open values", "num"}, {"Reads/min", "num"}, {"p99", "num key"}, {"Last error", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var56), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -204,10 +204,10 @@ func (o *overview) addProcesses(all runtime.Overview, public bool) {
 	}
 }
 
-func changeColumns(v view) []Column {
-	columns := []Column{{"Time", "nowrap key"}, {"Change", "main"}}
+func changeColumns(v view) []tableColumn {
+	columns := []tableColumn{{"Time", "nowrap key"}, {"Change", "main"}}
 	if v.Inspect {
-		columns = append(columns, Column{"Who", ""}, Column{"Reason", ""})
+		columns = append(columns, tableColumn{"Who", ""}, tableColumn{"Reason", ""})
 	}
 	return columns
 }
@@ -272,18 +272,18 @@ func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 	return "Open processes", "/processes", nil
 }
 
-func problemTone(p runtime.Problem) Tone {
+func problemTone(p runtime.Problem) toneKind {
 	if p.Severity == runtime.Fail {
-		return Bad
+		return toneBad
 	}
-	return Warn
+	return toneWarn
 }
 
 // overviewStage is a step on the path of a message.
 type overviewStage struct {
 	title, figure, unit, note string
 	minutes                   []float64
-	tone                      Tone
+	tone                      toneKind
 }
 
 func (o overview) stages(v view) []overviewStage {
@@ -304,7 +304,7 @@ func (o overview) stages(v view) []overviewStage {
 		effects.tone = o.toneOf(runtime.ProblemLateEffects, runtime.ProblemStoppedQueue)
 	}
 	if o.has(runtime.ProblemFailingEffects) {
-		effects.note, effects.tone = "some keep failing", Warn
+		effects.note, effects.tone = "some keep failing", toneWarn
 	}
 	return []overviewStage{
 		stage("Messages accepted", r.Accepted, number(r.Accepted.Count)+" in the last hour"),
@@ -315,12 +315,12 @@ func (o overview) stages(v view) []overviewStage {
 	}
 }
 
-// toneOf returns Warn if there is a problem of one of these kinds.
-func (o overview) toneOf(kinds ...runtime.ProblemKind) Tone {
+// toneOf returns toneWarn if there is a problem of one of these kinds.
+func (o overview) toneOf(kinds ...runtime.ProblemKind) toneKind {
 	if o.has(kinds...) {
-		return Warn
+		return toneWarn
 	}
-	return Normal
+	return toneNormal
 }
 
 func (o overview) has(kinds ...runtime.ProblemKind) bool {

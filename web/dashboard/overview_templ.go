@@ -131,7 +131,7 @@ func overviewFigures(v view, o overview) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = Spark(s.title+" over time", s.minutes, s.tone, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = sparkline(s.title+" over time", s.minutes, s.tone, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -269,7 +269,7 @@ func problemList(v view, problems []runtime.Problem, incomplete bool) templ.Comp
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = icon(Warning).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = icon(shapeWarning).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -364,7 +364,7 @@ func problemList(v view, problems []runtime.Problem, incomplete bool) templ.Comp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = icon(Scheduled).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = icon(shapeScheduled).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -377,7 +377,7 @@ func problemList(v view, problems []runtime.Problem, incomplete bool) templ.Comp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = icon(Done).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = icon(shapeDone).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -627,7 +627,7 @@ func overviewTypes(v view, o overview) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = Spark("Turns of "+t.Name+" over time", o.graph(rate), Normal, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = sparkline("Turns of "+t.Name+" over time", o.graph(rate), toneNormal, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -710,7 +710,7 @@ func overviewTypes(v view, o overview) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Actor types", []Column{
+		templ_7745c5c3_Err = dataTable("Actor types", []tableColumn{
 			{"Type", "main"}, {"In memory", "num"}, {"Turns over time", "hide"}, {"Turns/s", "num key"}, {"p99", "num"}, {"Rejected", "num"}, {"Dead letters", "num"},
 		}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
@@ -780,7 +780,7 @@ func overviewForms(o overview) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = Spark("Submits of "+name+" over time", o.graph(rate), Normal, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = sparkline("Submits of "+name+" over time", o.graph(rate), toneNormal, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -853,7 +853,7 @@ func overviewForms(o overview) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Forms", []Column{
+		templ_7745c5c3_Err = dataTable("Forms", []tableColumn{
 			{"Form", "main"}, {"Submits over time", "hide"}, {"Submits", "num key"}, {"p99", "num"}, {"Refused", "num"}, {"Failed", "num"},
 		}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var32), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
@@ -977,7 +977,7 @@ func overviewWaits(v view, waits []overviewWait) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Longest waits", []Column{{"Actor or job", "main"}, {"Work", ""}, {"Waits", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var39), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Longest waits", []tableColumn{{"Actor or job", "main"}, {"Work", ""}, {"Waits", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var39), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1115,7 +1115,7 @@ func overviewChanges(v view, changes []overviewChange) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Latest changes", changeColumns(v)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var46), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Latest changes", changeColumns(v)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var46), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

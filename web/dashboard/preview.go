@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
 func init() {
@@ -40,7 +40,7 @@ func (d *dashboard) servePreview(w http.ResponseWriter, r *http.Request) error {
 		return cmp.Or[error](err, errNotFound)
 	}
 	def := d.rt.Definition(k.Type)
-	components, err := views.Preview(r.Context(), def, k.ID, actors.Snapshot{Version: def.StateVersion(), State: state.State})
+	components, err := viewserver.Views.Preview(r.Context(), def, k.ID, actors.Snapshot{Version: def.StateVersion(), State: state.State})
 	if err != nil {
 		return err
 	}

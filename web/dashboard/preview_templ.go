@@ -9,10 +9,10 @@ package dashboard
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "github.com/lockstep-go/lockstep/views"
+import "github.com/lockstep-go/lockstep/internal/viewserver"
 
 // previewDocument is the content of a sandboxed frame. Its links would open a new window, which the sandbox refuses.
-func previewDocument(k actorKey, stylesheets []string, components []views.Previewed) templ.Component {
+func previewDocument(k actorKey, stylesheets []string, components []viewserver.Previewed) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -168,20 +168,20 @@ func (l processList) lanes() (lanes [][]processRow) {
 	return lanes
 }
 
-func (p processRow) state() (Shape, string) {
+func (p processRow) state() (shapeKind, string) {
 	switch {
 	case p.Stale:
-		return Failed, "dead"
+		return shapeFailed, "dead"
 	case p.Silent:
-		return Warning, "no heartbeat"
+		return shapeWarning, "no heartbeat"
 	case p.Crashed:
-		return Failed, "crashed"
+		return shapeFailed, "crashed"
 	case p.State == "stopped":
-		return Rejected, "stopped"
+		return shapeRejected, "stopped"
 	case p.State == "draining":
-		return Waiting, "stopping"
+		return shapeWaiting, "stopping"
 	}
-	return Running, p.State
+	return shapeRunning, p.State
 }
 
 // end returns until when the process is known to have run.
@@ -199,14 +199,14 @@ func hourBar(now, from, to time.Time) (x, width string) {
 	return share(start, hour), share(max(hour-now.Sub(to).Seconds()-start-gap, gap), hour)
 }
 
-func toneOfWorkers(all ...runtime.Workers) Tone {
+func toneOfWorkers(all ...runtime.Workers) toneKind {
 	if slices.ContainsFunc(all, func(w runtime.Workers) bool { return w.Limit > 0 && w.Busy >= w.Limit }) {
-		return Warn
+		return toneWarn
 	}
-	return Normal
+	return toneNormal
 }
 
-var checkShapes = map[runtime.Verdict]Shape{runtime.Fail: Failed, runtime.Warn: Warning, runtime.Skip: Rejected, runtime.Info: Waiting, runtime.Pass: Done}
+var checkShapes = map[runtime.Verdict]shapeKind{runtime.Fail: shapeFailed, runtime.Warn: shapeWarning, runtime.Skip: shapeRejected, runtime.Info: shapeWaiting, runtime.Pass: shapeDone}
 
 func worstFirst(checks []runtime.Check) []runtime.Check {
 	order := []runtime.Verdict{runtime.Fail, runtime.Warn, runtime.Skip, runtime.Info, runtime.Pass}

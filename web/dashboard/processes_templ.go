@@ -81,7 +81,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = verdict(Bad, list.Outage.Text).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneBad, list.Outage.Text).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -115,7 +115,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = verdict(Bad, p.Name+" has sent no heartbeat for "+duration(p.HeartbeatAge())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = verdict(toneBad, p.Name+" has sent no heartbeat for "+duration(p.HeartbeatAge())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -147,7 +147,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = verdict(Warn, p.Name+" has sent no heartbeat for "+duration(p.HeartbeatAge())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = verdict(toneWarn, p.Name+" has sent no heartbeat for "+duration(p.HeartbeatAge())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -234,7 +234,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = State(checkShapes[c.Verdict], string(c.Verdict)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(checkShapes[c.Verdict], string(c.Verdict)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -258,7 +258,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Checks", []Column{{"Check", "main nowrap"}, {"Result", "key"}, {"Detail", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Checks", []tableColumn{{"Check", "main nowrap"}, {"Result", "key"}, {"Detail", ""}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -289,7 +289,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 	})
 }
 
-var processColumns = []Column{
+var processColumns = []tableColumn{
 	{"Process", "main"}, {"State", "key"}, {"Build", ""}, {"Heartbeat", "num"}, {"Up", "num"},
 	{"Turns", "nowrap"}, {"Effects", "nowrap"}, {"Actors held", "num"}, {"Pages", "num"},
 }
@@ -418,7 +418,7 @@ func processTable(v view, list processList) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(p.state()).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(p.state()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -601,7 +601,7 @@ func processTable(v view, list processList) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Processes", processColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Processes", processColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -631,7 +631,7 @@ func loadCells(load *runtime.Load) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if load.Turns.Limit > 0 {
-			templ_7745c5c3_Err = Gauge(load.Turns.Busy, load.Turns.Limit, toneOfWorkers(load.Turns)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = gaugeBar(load.Turns.Busy, load.Turns.Limit, toneOfWorkers(load.Turns)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -641,7 +641,7 @@ func loadCells(load *runtime.Load) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if load.Effects.Limit > 0 {
-			templ_7745c5c3_Err = Gauge(load.Effects.Busy, load.Effects.Limit, toneOfWorkers(slices.Collect(maps.Values(load.Queues))...)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = gaugeBar(load.Effects.Busy, load.Effects.Limit, toneOfWorkers(slices.Collect(maps.Values(load.Queues))...)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1089,7 +1089,7 @@ func prunePreview(p pruneParams, preview runtime.Pruned) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("By actor type", []Column{{"Actor type", "main"}, {"Count", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var53), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("By actor type", []tableColumn{{"Actor type", "main"}, {"Count", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var53), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -126,18 +126,18 @@ func (q queueRow) limits() string {
 }
 
 // backlogState returns the state of a queue or partition of which this many effects can be in progress.
-func (v view) backlogState(b runtime.Backlog, concurrency int) (Shape, string) {
+func (v view) backlogState(b runtime.Backlog, concurrency int) (shapeKind, string) {
 	switch {
 	case !b.StoppedUntil.IsZero():
-		return Paused, "stopped until " + v.clock(b.StoppedUntil)
+		return shapePaused, "stopped until " + v.clock(b.StoppedUntil)
 	case b.Waiting > 0 && concurrency > 0 && b.InProgress >= concurrency:
-		return Running, "at its limit"
+		return shapeRunning, "at its limit"
 	case b.Waiting+b.InProgress == 0 && b.Delayed > 0:
-		return Retrying, "retrying later"
+		return shapeRetrying, "retrying later"
 	case b.Waiting > 0 && b.InProgress == 0:
-		return Waiting, "waiting"
+		return shapeWaiting, "waiting"
 	}
-	return Running, "running"
+	return shapeRunning, "running"
 }
 
 // queueStop is the confirmation that stops a queue.

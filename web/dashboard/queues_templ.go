@@ -20,12 +20,12 @@ import (
 )
 
 var (
-	queueColumns = []Column{
+	queueColumns = []tableColumn{
 		{"Queue", "main"}, {"State", "key"}, {"Waiting", "num"}, {"Oldest", "num"}, {"Retry later", "num"}, {"In progress", "nowrap"},
 		{"Starts/s", "num"}, {"Last hour", "hide"}, {"Given up", "num"}, {"", "num"},
 	}
-	partitionColumns = append([]Column{{"Partition", "main"}}, queueColumns[1:6]...)
-	givenUpColumns   = []Column{{"Effect", "main"}, {"Actor", ""}, {"Error", ""}, {"Attempts", "num"}, {"Given up", "num key"}, {"", "num"}}
+	partitionColumns = append([]tableColumn{{"Partition", "main"}}, queueColumns[1:6]...)
+	givenUpColumns   = []tableColumn{{"Effect", "main"}, {"Actor", ""}, {"Error", ""}, {"Attempts", "num"}, {"Given up", "num key"}, {"", "num"}}
 )
 
 func queuesPage(v view, p queuesParams, d queuesData) templ.Component {
@@ -106,7 +106,7 @@ func queuesPage(v view, p queuesParams, d queuesData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Queues", queueColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Queues", queueColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -220,7 +220,7 @@ func queueLine(v view, q queueRow, selected bool) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = Spark("Starts in the last hour", q.Starts.Minutes, Normal).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = sparkline("Starts in the last hour", q.Starts.Minutes, toneNormal).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -229,7 +229,7 @@ func queueLine(v view, q queueRow, selected bool) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if q.Failed > 0 && v.Public {
-			templ_7745c5c3_Err = State(Failed, capped(q.Failed)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = stateLabel(shapeFailed, capped(q.Failed)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -252,7 +252,7 @@ func queueLine(v view, q queueRow, selected bool) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(Failed, capped(q.FailedByName[name])+textIf(len(q.Effects) > 1, " "+name)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(shapeFailed, capped(q.FailedByName[name])+textIf(len(q.Effects) > 1, " "+name)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -306,7 +306,7 @@ func backlogCells(v view, b runtime.Backlog, concurrency int) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = State(v.backlogState(b, concurrency)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = stateLabel(v.backlogState(b, concurrency)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -423,7 +423,7 @@ func backlogCounts(v view, b runtime.Backlog, concurrency int) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if b.InProgress > 0 && concurrency > 0 {
-			templ_7745c5c3_Err = Gauge(b.InProgress, concurrency, Normal).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = gaugeBar(b.InProgress, concurrency, toneNormal).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -576,7 +576,7 @@ func queueDetail(v view, p queuesParams, q queueRow, page runtime.Partitions) te
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Partitions of "+q.Name, partitionColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var24), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Partitions of "+q.Name, partitionColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var24), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -915,7 +915,7 @@ func givenUpPage(v view, p givenUpParams, d givenUpData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Effects that were given up", givenUpColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var34), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Effects that were given up", givenUpColumns).Render(templ.WithChildren(ctx, templ_7745c5c3_Var34), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1017,7 +1017,7 @@ func effectRetryFields(counts map[string]int, through string) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Effects to retry", []Column{{"Effect", "main"}, {"Given up", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var48), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Effects to retry", []tableColumn{{"Effect", "main"}, {"Given up", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var48), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

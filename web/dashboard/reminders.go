@@ -38,14 +38,14 @@ func readReminders(ctx context.Context, s source, p remindersParams) (d reminder
 	return d, err
 }
 
-func (v view) reminderState(r runtime.Reminder) (Shape, string) {
+func (v view) reminderState(r runtime.Reminder) (shapeKind, string) {
 	switch late := v.Now.Sub(r.Next); {
 	case late < 0:
-		return Scheduled, "in " + v.until(r.Next)
+		return shapeScheduled, "in " + v.until(r.Next)
 	case r.TriedAt.After(v.Now):
-		return Retrying, duration(late) + " late, next try in " + v.until(r.TriedAt)
+		return shapeRetrying, duration(late) + " late, next try in " + v.until(r.TriedAt)
 	case late > time.Minute:
-		return Warning, duration(late) + " late"
+		return shapeWarning, duration(late) + " late"
 	}
-	return Waiting, "due"
+	return shapeWaiting, "due"
 }

@@ -270,7 +270,7 @@ func remindersPage(v view, p remindersParams, d remindersData) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(v.reminderState(r)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(v.reminderState(r)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -281,7 +281,7 @@ func remindersPage(v view, p remindersParams, d remindersData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Reminders", []Column{{"Actor", "main"}, {"Message", ""}, {"Key", ""}, {"Repeats", ""}, {"Next", "nowrap"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Reminders", []tableColumn{{"Actor", "main"}, {"Message", ""}, {"Key", ""}, {"Repeats", ""}, {"Next", "nowrap"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

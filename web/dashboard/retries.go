@@ -89,23 +89,23 @@ func stopBulkRetry(ctx context.Context, s source, id string) (outcome, error) {
 }
 
 // bulkRetryState describes the status of a retry in a few words, and says what follows from it.
-func bulkRetryState(r runtime.BulkRetry) (shape Shape, state, explanation string) {
+func bulkRetryState(r runtime.BulkRetry) (shape shapeKind, state, explanation string) {
 	switch r.Status {
 	case runtime.BulkWaiting:
-		return Waiting, "Starting", "The retry waits for a process that runs actors."
+		return shapeWaiting, "Starting", "The retry waits for a process that runs actors."
 	case runtime.BulkTrying:
-		return Running, "Trying the first " + number(min(r.First, r.Total)), "The others follow when these have succeeded. A paused actor delays that."
+		return shapeRunning, "Trying the first " + number(min(r.First, r.Total)), "The others follow when these have succeeded. A paused actor delays that."
 	case runtime.BulkRunning:
 		left := time.Duration((r.Total-r.Retried-r.Skipped)/r.PerSecond+1) * time.Second
-		return Running, "Running", fmt.Sprintf("At %s a second, about %s are left.", number(r.PerSecond), duration(left))
+		return shapeRunning, "Running", fmt.Sprintf("At %s a second, about %s are left.", number(r.PerSecond), duration(left))
 	case runtime.BulkStopped:
-		return Rejected, "Stopped by an operator", "Messages that were already retried still run. The others stay dead letters."
+		return shapeRejected, "Stopped by an operator", "Messages that were already retried still run. The others stay dead letters."
 	case runtime.BulkFailedAgain:
-		return Failed, "Stopped by a new failure", "The cause may not be fixed. Messages that were not retried stay dead letters."
+		return shapeFailed, "Stopped by a new failure", "The cause may not be fixed. Messages that were not retried stay dead letters."
 	case runtime.BulkRejected:
-		return Warning, "Stopped by a rejection", "An actor rejected one of the first messages. Messages that were not retried stay dead letters."
+		return shapeWarning, "Stopped by a rejection", "An actor rejected one of the first messages. Messages that were not retried stay dead letters."
 	case runtime.BulkOverloaded:
-		return Warning, "Stopped by full mailboxes", "Start another retry when the actors have caught up."
+		return shapeWarning, "Stopped by full mailboxes", "Start another retry when the actors have caught up."
 	}
-	return Done, "Done", "The retried messages are in their mailboxes, or have already run."
+	return shapeDone, "Done", "The retried messages are in their mailboxes, or have already run."
 }

@@ -67,7 +67,7 @@ func bulkRetryFields(v view, f bulkRetryForm, p runtime.RetryPreview) templ.Comp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = State(Running, "will run").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = stateLabel(shapeRunning, "will run").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -106,7 +106,7 @@ func bulkRetryFields(v view, f bulkRetryForm, p runtime.RetryPreview) templ.Comp
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(Warning, "stay here: mailbox full").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(shapeWarning, "stay here: mailbox full").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -139,7 +139,7 @@ func bulkRetryFields(v view, f bulkRetryForm, p runtime.RetryPreview) templ.Comp
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("What the retry would do", []Column{{"Result", "main"}, {"Messages", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("What the retry would do", []tableColumn{{"Result", "main"}, {"Messages", "num key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -175,7 +175,7 @@ func bulkRetryFields(v view, f bulkRetryForm, p runtime.RetryPreview) templ.Comp
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = verdict(Warn, "The cause may not be fixed.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = verdict(toneWarn, "The cause may not be fixed.").Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -348,7 +348,7 @@ func bulkRetryTable(v view, list []runtime.BulkRetry) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = Gauge(r.Retried, r.Total, Normal).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = gaugeBar(r.Retried, r.Total, toneNormal).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -356,7 +356,7 @@ func bulkRetryTable(v view, list []runtime.BulkRetry) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = State(shape, state).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stateLabel(shape, state).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -367,7 +367,7 @@ func bulkRetryTable(v view, list []runtime.BulkRetry) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Retries", []Column{{"Messages", "main"}, {"Who", ""}, {"Started", "nowrap"}, {"Retried", "nowrap"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Retries", []tableColumn{{"Messages", "main"}, {"Who", ""}, {"Started", "nowrap"}, {"Retried", "nowrap"}, {"State", "key"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -472,7 +472,7 @@ func bulkRetryPage(v view, id string, r runtime.BulkRetry) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = verdict(map[Shape]Tone{Done: Good, Warning: Warn, Failed: Bad}[shape], state+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = verdict(map[shapeKind]toneKind{shapeDone: toneGood, shapeWarning: toneWarn, shapeFailed: toneBad}[shape], state+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -537,7 +537,7 @@ func bulkRetryPage(v view, id string, r runtime.BulkRetry) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = State(Warning, number(r.Skipped)+" skipped, because their mailboxes were full").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = stateLabel(shapeWarning, number(r.Skipped)+" skipped, because their mailboxes were full").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

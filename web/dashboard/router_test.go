@@ -83,7 +83,7 @@ func TestTokensAreRefusedAtAnotherMount(t *testing.T) {
 func TestOwnPageHasATabAndAPolicy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		show := func(*http.Request) (templ.Component, error) {
-			return within(Table("Payments", []Column{{"Order", "main"}, {"Amount", "num"}}), templ.Raw(`<tr><td>7</td><td class="bad">12</td></tr>`)), nil
+			return within(dataTable("Payments", []tableColumn{{"Order", "main"}, {"Amount", "num"}}), templ.Raw(`<tr><td>7</td><td class="bad">12</td></tr>`)), nil
 		}
 		f := newFixture(t, depotConfig(), Page("Payments", "payments", Access{Action: "audit", Resource: "payment"}, show, func(context.Context) int { return 2 }))
 		p := f.open("/payments")

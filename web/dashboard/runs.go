@@ -150,17 +150,17 @@ func readRuns(ctx context.Context, s source, p runsParams) (d runsData, err erro
 func (d runsData) progressOf(r runtime.Run) templ.Component {
 	switch {
 	case r.Stopped != "":
-		return State(Failed, "stopped")
+		return stateLabel(shapeFailed, "stopped")
 	case slices.ContainsFunc(d.Blocked, func(a runtime.ActorStatus) bool { return a.Type == r.Type && a.ID == r.ActorID }):
-		return State(Failed, "blocked")
+		return stateLabel(shapeFailed, "blocked")
 	case r.Status == actors.RunUnfinished:
-		return State(Waiting, "waits for "+describeWaits(r.Waits))
+		return stateLabel(shapeWaiting, "waits for "+describeWaits(r.Waits))
 	case r.Status == actors.RunCompleted:
-		return State(Done, "completed")
+		return stateLabel(shapeDone, "completed")
 	case r.Status == actors.RunFailed:
-		return State(Failed, errorKind(r.ErrorKind))
+		return stateLabel(shapeFailed, errorKind(r.ErrorKind))
 	}
-	return State(Rejected, string(r.Status))
+	return stateLabel(shapeRejected, string(r.Status))
 }
 
 func describeWaits(waits []string) string {
@@ -192,37 +192,37 @@ func readRun(ctx context.Context, s source, k actorKey) (d runData, err error) {
 func (d runData) isUnfinished() bool { return d.Status == actors.RunUnfinished }
 
 // verdict returns the most important thing about a run, and a sentence that explains it.
-func (d runData) verdict(v view) (tone Tone, sentence, explanation string) {
+func (d runData) verdict(v view) (tone toneKind, sentence, explanation string) {
 	after := " after " + duration(d.EndedAt.Sub(d.StartedAt)) + "."
 	failure := cmp.Or(d.ErrorText, errorKind(d.ErrorKind))
 	switch {
 	case d.Status == actors.RunCompleted:
-		return Good, "Completed" + after, ""
+		return toneGood, "Completed" + after, ""
 	case d.Status == actors.RunFailed:
-		return Bad, "Failed" + after, failure
+		return toneBad, "Failed" + after, failure
 	case !d.isUnfinished():
-		return Normal, "Was " + string(d.Status) + after, ""
+		return toneNormal, "Was " + string(d.Status) + after, ""
 	case d.Stopped != "":
-		return Bad, "Stopped: " + cutText(d.Stopped, 500) + ".", "The run stays as it is, and its messages are kept. A build with the function that began it can continue it."
+		return toneBad, "Stopped: " + cutText(d.Stopped, 500) + ".", "The run stays as it is, and its messages are kept. A build with the function that began it can continue it."
 	case !d.PausedAt.IsZero():
-		return Warn, "Its actor has been paused since " + v.clock(d.PausedAt) + ".", "The run continues when the actor is resumed."
+		return toneWarn, "Its actor has been paused since " + v.clock(d.PausedAt) + ".", "The run continues when the actor is resumed."
 	case d.FailedAttempts > 0:
-		return Bad, fmt.Sprintf("Blocked: its code fails. Attempt %d %s.", d.FailedAttempts+1, v.dueIn(d.DueAt)), failure
+		return toneBad, fmt.Sprintf("Blocked: its code fails. Attempt %d %s.", d.FailedAttempts+1, v.dueIn(d.DueAt)), failure
 	case !d.DueAt.IsZero() && v.Now.Sub(d.DueAt) > stalledAfter:
-		return Warn, "Its next message has waited for " + v.since(d.DueAt) + ".", "No worker has taken it."
+		return toneWarn, "Its next message has waited for " + v.since(d.DueAt) + ".", "No worker has taken it."
 	}
 	sentence = "Waits for " + describeWaits(d.Waits) + "."
 	for _, s := range d.Steps {
 		if s.EndedAt.IsZero() && s.ErrorKind != "" {
-			return Warn, sentence, "The last attempt at " + s.Name + " failed: " + cmp.Or(s.ErrorText, errorKind(s.ErrorKind))
+			return toneWarn, sentence, "The last attempt at " + s.Name + " failed: " + cmp.Or(s.ErrorText, errorKind(s.ErrorKind))
 		}
 	}
-	return Normal, sentence, "It last continued at " + v.clock(d.WaitsSince) + "."
+	return toneNormal, sentence, "It last continued at " + v.clock(d.WaitsSince) + "."
 }
 
 // stepLook is how a step is shown.
 type stepLook struct {
-	shape Shape
+	shape shapeKind
 	text  string
 	bar   string // class of its bar
 }
@@ -230,23 +230,23 @@ type stepLook struct {
 func (d runData) lookOf(v view, s runtime.RunStep) stepLook {
 	switch ended := !s.EndedAt.IsZero(); {
 	case ended && s.ErrorKind != "":
-		return stepLook{Failed, errorKind(strings.TrimPrefix(s.ErrorKind, "$")), "fail"}
+		return stepLook{shapeFailed, errorKind(strings.TrimPrefix(s.ErrorKind, "$")), "fail"}
 	case ended && s.Attempts == 0:
-		return stepLook{Done, "ended", "old"}
+		return stepLook{shapeDone, "ended", "old"}
 	case ended:
-		return stepLook{Done, "succeeded" + textIf(s.Attempts > 1, fmt.Sprint(" at attempt ", s.Attempts)), ""}
+		return stepLook{shapeDone, "succeeded" + textIf(s.Attempts > 1, fmt.Sprint(" at attempt ", s.Attempts)), ""}
 	case !d.isUnfinished():
-		return stepLook{Rejected, "not finished", "old"}
+		return stepLook{shapeRejected, "not finished", "old"}
 	case s.NextAttempt.IsZero() && s.Attempts > 0:
-		return stepLook{Running, fmt.Sprint("attempt ", s.Attempts), "open"}
+		return stepLook{shapeRunning, fmt.Sprint("attempt ", s.Attempts), "open"}
 	case s.ErrorKind != "":
-		return stepLook{Retrying, fmt.Sprintf("attempt %d %s", s.Attempts+1, v.dueIn(s.NextAttempt)), "wait"}
+		return stepLook{shapeRetrying, fmt.Sprintf("attempt %d %s", s.Attempts+1, v.dueIn(s.NextAttempt)), "wait"}
 	case d.Stopped != "":
-		return stepLook{Warning, "the run is stopped", "wait"}
+		return stepLook{shapeWarning, "the run is stopped", "wait"}
 	case d.FailedAttempts > 0:
-		return stepLook{Warning, "the run is blocked", "wait"}
+		return stepLook{shapeWarning, "the run is blocked", "wait"}
 	}
-	return stepLook{Waiting, "waiting", "open"}
+	return stepLook{shapeWaiting, "waiting", "open"}
 }
 
 // compensations says what happens, or has happened, if the run fails.

@@ -114,7 +114,7 @@ func runsPage(v view, p runsParams, d runsData) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = State(Failed, errorKind(a.ErrorKind)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = stateLabel(shapeFailed, errorKind(a.ErrorKind)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -159,7 +159,7 @@ func runsPage(v view, p runsParams, d runsData) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Blocked runs", []Column{{"Actor", "main"}, {"Error", "key"}, {"Failed attempts", "num"}, {"Next attempt", "num"}, {"", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Blocked runs", []tableColumn{{"Actor", "main"}, {"Error", "key"}, {"Failed attempts", "num"}, {"Next attempt", "num"}, {"", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -295,7 +295,7 @@ func runsPage(v view, p runsParams, d runsData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Runs", []Column{{"Actor", "main"}, {"Workflow", ""}, {"State", "key"}, {"Since", "num"}, {"Started", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Runs", []tableColumn{{"Actor", "main"}, {"Workflow", ""}, {"State", "key"}, {"Since", "num"}, {"Started", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -540,7 +540,7 @@ func runSteps(v view, d runData, steps []runtime.RunStep) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = Table("Steps", []Column{{"Step", "main"}, {"State", "key"}, {v.clock(axis.from) + " to " + cmp.Or(v.clock(d.EndedAt), "now"), "lane"}, {"Took", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var25), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = dataTable("Steps", []tableColumn{{"Step", "main"}, {"State", "key"}, {v.clock(axis.from) + " to " + cmp.Or(v.clock(d.EndedAt), "now"), "lane"}, {"Took", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var25), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -609,7 +609,7 @@ func runStep(v view, s runtime.RunStep, look stepLook, axis timeAxis) templ.Comp
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = State(look.shape, look.text).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = stateLabel(look.shape, look.text).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -923,7 +923,7 @@ func runBuilds(v view, k actorKey, d runData) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = Table("Builds", []Column{{"Build", "main"}, {"Turns", "num"}, {"Last turn", "num"}, {"Running processes", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var42), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = dataTable("Builds", []tableColumn{{"Build", "main"}, {"Turns", "num"}, {"Last turn", "num"}, {"Running processes", "num"}}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var42), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

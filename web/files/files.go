@@ -1,4 +1,5 @@
-// Package files stores the files that visitors upload, and reads, serves and deletes them.
+// Package files stores the files that visitors upload, and reads, serves and deletes them. Most applications call [Dir] and [Delete],
+// and [Open] to read a file themselves.
 //
 // An application names a [Store] in web.Config.Files, and gives the input of a form a field of the type actors.File:
 //

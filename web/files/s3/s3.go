@@ -1,4 +1,4 @@
-// Package s3 stores uploaded files in a bucket of Amazon S3 or of a server with its API.
+// Package s3 stores uploaded files in a bucket of Amazon S3 or of a server with its API. [New] returns the store for web.Config.Files:
 //
 //	client, err := minio.New("s3.example.com", &minio.Options{Creds: credentials.NewEnvAWS(), Secure: true})
 //	live, err := web.New(rt, web.Config{Files: s3.New(client, "uploads")})
