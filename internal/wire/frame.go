@@ -33,7 +33,7 @@ type Frame struct {
 	After     int64    `json:"after,omitempty"` // ms
 	Heartbeat int64    `json:"heartbeat,omitempty"`
 	Build     string   `json:"build,omitempty"`
-	Sync      bool     `json:"sync,omitempty"` // of a hello: the server answers sync commands
+	Sync      bool     `json:"sync,omitempty"` // of a hello: the server answers sync commands; the client of release 0.7 sends none otherwise
 }
 
 // Piece is the HTML of one target in an answer.

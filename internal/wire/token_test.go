@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"reflect"
 	"strings"
@@ -60,6 +61,31 @@ func TestStableTokensShareANonceOnlyIfTheyAreEqual(t *testing.T) {
 			}
 			nonces[nonce] = true
 		}
+	}
+}
+
+// During a deploy, each build opens the tokens of the other one.
+func TestU6_TokensAreThoseOfRelease07(t *testing.T) {
+	const ( // both were sealed by release 0.7
+		sealed      = "dc76d0b1.ZmxhdAAAAAHRWbRqDOyTUdrNinl8PANN3657hc6HT4LbVEYTpCM7csYPKuScDxyFedp1nVP1rZ3F80uMT6qxxp9KdGVcGzDDm-GnwLA3Hyt-35xUhYM"
+		withoutMark = "dc76d0b1.pUsFQQv6HrnRWbRqDOyTUdrNinl8PANNr1XwBLHbsNj7J7AHW4l_T_X5D_LlrGvRTN3Zdp3pd9Y7clJ1IkRNcutkYKj7AzbJFExksgi4KWZ-wqO167k"
+	)
+	token := wire.Token{
+		Actor: actors.Address{Type: "cart", ID: "a"}, Viewer: "v", Fingerprint: "f", Language: "de", Lazy: true, Page: 7, Route: "/cart",
+		Issued: time.Unix(1_800_000_000, 0), Targets: []wire.Target{{Component: "=n"}, {Component: "line", Key: "k", Params: []byte("1")}},
+	}
+	s, err := wire.NewSealer([][]byte{[]byte(strings.Repeat("7", 32))}, math.MaxInt64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := s.SealStable(token, ""); got != sealed {
+		t.Errorf("sealed as %s, %v", got, err)
+	}
+	if got, err := s.Open(sealed); !reflect.DeepEqual(got, token) {
+		t.Errorf("opened as %+v, %v", got, err)
+	}
+	if _, err := s.Open(withoutMark); !errors.Is(err, wire.ErrBadToken) {
+		t.Errorf("a token without the mark of the format: %v, want %v", err, wire.ErrBadToken)
 	}
 }
 
