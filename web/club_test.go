@@ -104,7 +104,11 @@ func (s *clubSite) hidden(page string, h header) string {
 }
 
 func hiddenOf(page document) string {
-	return url.Values{"_ls_form": page.values("[name=_ls_form]", "value"), "_ls_key": page.values("[name=_ls_key]", "value")}.Encode() + "&"
+	hidden := url.Values{}
+	for _, name := range []string{"_ls_form", "_ls_key", "_ls_shown"} {
+		hidden[name] = page.values("[name="+name+"]", "value")
+	}
+	return hidden.Encode() + "&"
 }
 
 // document is a page as a browser parses it.
