@@ -47,7 +47,7 @@ compile: ## fills the build cache
 SLOW = '^hello$$|/(repotest|static|cmd|docs|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
-# These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make race-all" runs their tests under the race detector.
+# These packages have little or no concurrency of their own, or only serve tests. That of web is in internal/hub and web/internal. Only "make race-all" runs their tests under the race detector.
 SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|neighbors|web|webtest)$$'
 raced = go list $(or $(PACKAGES),work) | grep -vE $(SLOW)
 test_race = go test -race $(UNWATCHED) -vet=off -p 3 -parallel 3 -timeout 1h

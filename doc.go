@@ -39,7 +39,7 @@
 //   - sqldb: opens the SQLite or PostgreSQL database that an application shares with Lockstep, and runs its migrations safely
 //   - runtime/admin: commands for operators
 //   - metrics: metrics of the runtime and of open pages
-//   - realtime: the connections of open pages, which package web runs for you
+//   - realtime: middleware, lookups and addresses for the connections of open pages
 //   - runtime/runtimetest and web/webtest: tests of actors and pages without a browser
 //
 // This package has no code. The manual begins at docs/README.md, docs/guide/concepts.md explains its terms, and examples/shop is a whole

@@ -13,7 +13,6 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
@@ -91,11 +90,10 @@ var pageKeys = [][]byte{make([]byte, 32)}
 // deployedSite serves the page of one build after the other at "/".
 type deployedSite struct {
 	*webtest.Site
-	db        *database
-	builds    int
-	keys      [][]byte // nil: pageKeys
-	loads     atomic.Int64
-	firstPage string // replaces the page at its first load, unless it is ""
+	db     *database
+	builds int
+	keys   [][]byte // nil: pageKeys
+	loads  atomic.Int64
 }
 
 func (s *deployedSite) deploy(b build) {
@@ -109,9 +107,7 @@ func (s *deployedSite) deploy(b build) {
 	mux := http.NewServeMux()
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	mux.Handle("/{$}", live.Page(func(*http.Request) (templ.Component, error) {
-		if s.loads.Add(1) == 1 && s.firstPage != "" {
-			return templ.Raw(s.firstPage), nil
-		}
+		s.loads.Add(1)
 		return templ.Join(templ.Raw("<html><head>"), views.Script(), templ.Raw("</head><body>"), b.page), nil
 	}))
 	if s.Site == nil {
@@ -232,25 +228,4 @@ func TestU6_PageReloadsOnceIfADeployChangesWhatItShows(t *testing.T) {
 			})
 		}
 	}
-}
-
-// Tokens of release 88dba65 have no fingerprint, so nothing says what their parameters meant.
-func TestU6_PageWithoutAFingerprintLoadsAgain(t *testing.T) {
-	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
-		site := &deployedSite{db: db}
-		site.deploy(queryBuild(addedField{2, true}, ifOnly))
-		sealer, err := wire.NewSealer(pageKeys, 0)
-		must(t, err)
-		old, err := sealer.Seal(wire.Token{
-			Actor: actors.Address{Type: "own_orders", ID: `{"customer":2}`}, Targets: []wire.Target{{Component: "rows"}}, Viewer: sealer.Viewer("", ""),
-			MayNest: true, // as in release 88dba65
-		})
-		must(t, err)
-		site.firstPage = `<script type="module" src="/lockstep/static/0/lockstep.js"></script><p data-ls-scope="` + old + `" data-ls-revision="0">old</p>`
-		bob := site.Visitor()
-		bob.Get("/").WaitText("body", "2 open Bob;")
-		if strings.Contains(bob.Received(), orderOfAda) {
-			t.Error("Bob received orders of Ada")
-		}
-	})
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 )
 
-// This file has what a hub of live pages needs of a runtime: see realtime.Source. None of it asks a policy, because the hub does.
+// This file has what a hub of live pages needs of a runtime: see hub.Source. None of it asks a policy, because the hub does.
 
 // Snapshots reads the committed state of several actors, in the order of their addresses and in one round trip to the
 // database for up to 1,000 of them. The snapshot of an actor that does not exist is zero. No policy is asked.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
-	"github.com/lockstep-go/lockstep/internal/submitcall"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
@@ -32,9 +31,6 @@ func (rt *Runtime) MaySubscribe(ctx context.Context, r actors.Request) error {
 
 // MayQuery asks the Query policy.
 func (rt *Runtime) MayQuery(ctx context.Context, r actors.Request) error {
-	if submitcall.Of(ctx, r.Type, r.ID, r.Operation) != nil {
-		return rt.MayMessage(ctx, r)
-	}
 	return rt.askToRead(ctx, "Query", rt.cfg.Policy.Query, r)
 }
 

@@ -84,10 +84,10 @@ func (rt *Runtime) LiveQueries() (list []QueryStatus) {
 	return list
 }
 
-// IsQuery implements realtime.Queries.
+// IsQuery implements hub.Source.
 func (rt *Runtime) IsQuery(typ string) bool { return rt.queries.Find(typ) != nil }
 
-// ReadQuery implements realtime.Queries. No policy is asked.
+// ReadQuery implements hub.Source. No policy is asked.
 func (rt *Runtime) ReadQuery(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
 	return rt.queries.ReadSoon(ctx, a)
 }
@@ -96,7 +96,7 @@ func (rt *Runtime) ReadQuery(ctx context.Context, a actors.Address) (actors.Snap
 // reads the query before it answers a subscribe.
 func (rt *Runtime) QueryMayLackWrite(a actors.Address) bool { return rt.queries.MayLackWrite(a) }
 
-// FollowQuery implements realtime.Queries. No policy is asked.
+// FollowQuery calls receive with each new snapshot of a live query, in order, until stop is called. No policy is asked.
 func (rt *Runtime) FollowQuery(a actors.Address, receive func(actors.Snapshot)) (stop func()) {
 	return rt.queries.Follow(a, receive, func(bool) {})
 }

@@ -25,7 +25,7 @@ func (rt *Runtime) ReportPages(hub pagereport.Hub) {
 // ReportForms returns where package web records what operators see of the forms of this process.
 func (rt *Runtime) ReportForms() *formreport.Registry { return &rt.self.forms }
 
-// QueryFinding implements realtime.Queries.
+// QueryFinding implements hub.Source.
 func (rt *Runtime) QueryFinding(a actors.Address) pagereport.Finding { return rt.queries.Finding(a) }
 
 // selfReport describes this process. It implements reports.Source.

@@ -8,9 +8,6 @@ package submitcall
 import "context"
 
 // Submit names a call that the Message policy has already allowed, so the runtime does not ask again.
-//
-// MayQuery asks the Message policy about the call that a Submit names. So that policy can be reached through a wrapper of the runtime that
-// has only the methods of web.Runtime.
 type Submit struct {
 	Type, ID, Operation string
 

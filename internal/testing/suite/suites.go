@@ -52,7 +52,7 @@ var others = []suite{
 
 // quick has all packages that no other suite has. Its patterns name its slowest ones, and those that it shares with another suite.
 var quick = suite{name: "test", waiting: 1, patterns: []string{
-	"./runtime/store/sqlite", "./web/dashboard", "./runtime", "./web/webtest", "./livequery", "./realtime", "./web", "./web/files", "./views",
+	"./runtime/store/sqlite", "./web/dashboard", "./runtime", "./web/webtest", "./livequery", "./internal/hub", "./web", "./web/files", "./views",
 	"./table", "./sqldb", shop,
 }}
 
