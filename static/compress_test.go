@@ -6,11 +6,11 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
-	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // compressEverything behaves like CompressHandler of gorilla/handlers: it labels the response before it calls the handler, hides
@@ -39,7 +39,7 @@ func (w *compressingWriter) Write(b []byte) (int, error) { return w.body.Write(b
 func (w *compressingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 func TestFilesArriveIntactBehindMiddlewareThatCompresses(t *testing.T) {
-	path := "/" + static.Digest() + "/" + static.Entry
+	path := current(entryPath)
 	plain, want := request(t, static.Handler(), http.MethodGet, path)
 	behind := compressEverything(static.Handler())
 	for _, headers := range [][]string{{"Accept-Encoding", "gzip"}, {"Accept-Encoding", "gzip", "Range", "bytes=100-"}} {
@@ -62,11 +62,13 @@ func TestFilesArriveIntactBehindMiddlewareThatCompresses(t *testing.T) {
 }
 
 func TestSourceMapsAreStoredCompressedAndServedInBothEncodings(t *testing.T) {
-	dist := fixture.ReadFolder(t, "dist")
 	for _, name := range []string{"lockstep.js.map", "reload.js.map"} {
-		stored := dist[name+".gz"]
+		stored, err := os.ReadFile("dist/" + name + ".gz")
+		if err != nil {
+			t.Fatal(err)
+		}
 		plain := decompress(t, stored)
-		if !json.Valid(plain) || dist[name] != nil {
+		if _, err := os.Stat("dist/" + name); err == nil || !json.Valid(plain) {
 			t.Errorf("dist must have %s only as JSON with gzip", name)
 		}
 		etags := map[string]bool{}

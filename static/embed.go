@@ -4,5 +4,5 @@ import "embed"
 
 //go:generate go run ./build src dist
 
-//go:embed dist frozen lockstep.css
+//go:embed dist lockstep.css
 var embedded embed.FS

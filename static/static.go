@@ -1,9 +1,9 @@
-// Package static contains the browser client and serves it. The client keeps the live parts of a page up to date over one
-// socket, sends its forms, and changes pages without a load. docs/reference/client.md describes its behavior, and
-// docs/internals/protocol.md specifies the protocol.
+// Package static contains the browser client and serves it. Applications do not import it: [github.com/lockstep-go/lockstep/web.Live.Mount]
+// serves the client, and [github.com/lockstep-go/lockstep/views.Script] loads it.
 //
-// The folder src has the client's sources. "make generate" bundles them into dist, which browsers load. The folder frozen has
-// the built files of earlier releases, for pages that stay open during a deploy.
+// The client keeps the live parts of a page up to date over one socket, sends its forms, and changes pages without a load.
+// docs/reference/client.md describes its behavior, and docs/internals/protocol.md specifies the protocol.
+// The folder src has the client's sources. "make generate" bundles them into dist, which browsers load.
 //
 // All functions are safe for concurrent use.
 package static
@@ -26,12 +26,9 @@ import (
 	"time"
 )
 
-// Entry is the file that a page names in its script element. It contains the whole client, except for reload.js.
-const Entry = "lockstep.js"
-
-// Style is a small stylesheet: the element lockstep-scope has no box, and errors, messages and notices have a default look. Pages link it,
+// style is a small stylesheet: the element lockstep-scope has no box, and errors, messages and notices have a default look. Pages link it,
 // so that it also applies before the client runs and without it.
-const Style = "lockstep.css"
+const style = "lockstep.css"
 
 // contentTypes are written out because the host's own table may differ or be empty.
 var contentTypes = map[string]string{
@@ -40,13 +37,13 @@ var contentTypes = map[string]string{
 	".map": "application/json",
 }
 
-// client is one build of the browser client. Pages that it runs in request its files below its digest.
+// client is the built browser client. Pages request its files below its digest.
 type client struct {
 	digest string
 	files  map[string]file // by name
 }
 
-// file is one file of a client. A source map is embedded with gzip, as NAME.gz, and any other file without. The other encoding
+// file is one file of the client. A source map is embedded with gzip, as NAME.gz, and any other file without. The other encoding
 // is made when a browser first requests it.
 type file struct {
 	storedName   string
@@ -65,7 +62,7 @@ type encoded struct {
 // currentClient returns the client of this build.
 var currentClient = sync.OnceValue(func() client {
 	files := loadFiles("dist")
-	files[Style] = loadFile(Style)
+	files[style] = loadFile(style)
 	sum := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		fmt.Fprintln(sum, files[name].storedName, files[name].storedETag)
@@ -104,26 +101,6 @@ func loadFile(name string) file {
 	return f
 }
 
-// findClient returns the client that answers the request for a file below a digest: the one with that digest if it has the
-// file, or else the newest one that has it.
-//
-// The current digest needs that fallback too. During a rolling deploy, a page of this build can get its entry from a process
-// of an earlier release, and that entry requests its modules below the digest of the page.
-func findClient(digest, name string) (newest client, found bool) {
-	for _, c := range append([]client{currentClient()}, frozenClients()...) {
-		if _, ok := c.files[name]; !ok {
-			continue
-		}
-		if c.digest == digest {
-			return c, true
-		}
-		if !found {
-			newest, found = c, true
-		}
-	}
-	return newest, found
-}
-
 func newEncoded(body []byte) encoded {
 	sum := sha256.Sum256(body)
 	return encoded{body, `"` + hex.EncodeToString(sum[:8]) + `"`}
@@ -149,15 +126,13 @@ func decompress(body []byte) []byte {
 	return body
 }
 
-// Digest identifies this build of the client: a short hexadecimal digest of the names and contents of its files. It does not
-// cover the files that are served for earlier releases.
+// Digest identifies this build of the client: a short hexadecimal digest of the names and contents of its files.
 func Digest() string { return currentClient().digest }
 
 // Handler serves /DIGEST/FILE. Mount it with http.StripPrefix.
 //
-// Browsers and proxies may keep the files of this build below its digest for a year. The same holds for the files of the earlier
-// releases whose pages load modules on demand, each below its own digest. Any other request gets the newest file of that name
-// with no-cache, so that a page of another build still finds a client. An unknown name is 404.
+// Browsers and proxies may keep the files of this build below its digest for a year. A request below any other digest gets
+// the same file with no-cache, so that a page of another build still finds a client. An unknown name is 404.
 //
 // Responses contain no cookies, even if a session middleware surrounds the handler. They are written to the server's own
 // ResponseWriter, which the handler finds through the Unwrap methods of the middleware's, so middleware cannot record or change
@@ -166,12 +141,11 @@ func Digest() string { return currentClient().digest }
 func Handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		dir, name, ok := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
-		source, found := findClient(dir, name)
+		file, found := currentClient().files[name]
 		if !ok || dir == "" || !found {
 			http.NotFound(w, r)
 			return
 		}
-		file := source.files[name]
 		header := w.Header()
 		access := "private"
 		encodedOutside := header.Get("Content-Encoding") != ""
@@ -181,7 +155,7 @@ func Handler() http.Handler {
 			header["Vary"] = slices.DeleteFunc(header["Vary"], func(v string) bool { return strings.EqualFold(v, "Cookie") })
 		}
 		caching := "no-cache"
-		if dir == source.digest {
+		if dir == Digest() {
 			caching = "max-age=31536000, immutable"
 		}
 		header.Set("Cache-Control", access+", "+caching)

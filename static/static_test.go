@@ -60,6 +60,8 @@ func TestHandlerServesOnlyTheClientsFiles(t *testing.T) {
 		{current("lockstep.css"), 200, long, "text/css; charset=utf-8", ""},
 		{current("lockstep.js.map"), 200, long, "application/json", ""},
 		{"/0123456789abcdef/lockstep.js", 200, "public, no-cache", fixture.JavaScript, "lockstep.js.map"},
+		{"/0123456789abcdef/reload.js", 200, "public, no-cache", fixture.JavaScript, "reload.js.map"},
+		{"/0123456789abcdef/lockstep.css", 200, "public, no-cache", "text/css; charset=utf-8", ""},
 		{current("lockstep.js.map.gz"), 404, "", text, ""},
 		{current("static.go"), 404, "", text, ""},
 		{current("morph.js"), 404, "", text, ""}, // it is part of lockstep.js
@@ -154,9 +156,9 @@ func TestModulesWorkUnderAStrictContentSecurityPolicy(t *testing.T) {
 // code for it.
 func TestClientStaysBelow105KBWithGzip(t *testing.T) {
 	const limit = 105_000
-	response, body := request(t, static.Handler(), http.MethodGet, current(static.Entry), "Accept-Encoding", "gzip")
-	t.Logf("%s has %d bytes with gzip, and %d without", static.Entry, len(body), len(decompress(t, body)))
+	response, body := request(t, static.Handler(), http.MethodGet, current(entryPath), "Accept-Encoding", "gzip")
+	t.Logf("%s has %d bytes with gzip, and %d without", entryPath, len(body), len(decompress(t, body)))
 	if response.StatusCode != http.StatusOK || len(body) > limit {
-		t.Errorf("%s: status %d and %d bytes, want at most %d", static.Entry, response.StatusCode, len(body), limit)
+		t.Errorf("%s: status %d and %d bytes, want at most %d", entryPath, response.StatusCode, len(body), limit)
 	}
 }

@@ -28,7 +28,7 @@ type Shown struct {
 	Times  map[int]Marks        `json:"times,omitempty"` // the TimeMark of each datetime-local, by its offset in seconds
 }
 
-// ParseShown reads a record. It returns false for a form without one, such as those of release 8a89a38.
+// ParseShown reads a record. It returns false for a request without one.
 func ParseShown(text string) (s Shown, ok bool) {
 	if json.Unmarshal([]byte(text), &s) != nil {
 		return Shown{}, false

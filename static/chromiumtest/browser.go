@@ -1,4 +1,5 @@
-// Package chromiumtest drives a real Chromium from Go tests.
+// Package chromiumtest drives a real Chromium from Go tests. A test calls [Open] and [Browser.Visitor], and then [Page.Goto], [Page.Click],
+// [Page.Type], [Page.WaitText] and [Page.Quiet].
 //
 // A test opens the browser and as many visitors as it needs. Each visitor has its own window and cookies. The methods of a Page
 // fail the test if something goes wrong, so a test needs no error handling:
@@ -38,9 +39,6 @@ const (
 	// requireVar set to 1 turns a missing browser from a skip into a failure.
 	requireVar = "LOCKSTEP_TEST_REQUIRE_CHROMIUM"
 )
-
-// Insecure is a host name that resolves to 127.0.0.1 and is not a secure context over plain HTTP, unlike localhost.
-const Insecure = "insecure.test"
 
 // Browser is one running Chromium.
 type Browser struct {
@@ -131,7 +129,6 @@ func start(path string) (*Browser, error) {
 		// The first two are chromedp's default. The next two render the address bar's popup in each window, which doubles its CPU time.
 		// The last one starts a process for each visitor that no page uses.
 		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess"),
-		chromedp.Flag("host-resolver-rules", "MAP "+Insecure+" 127.0.0.1"),
 		chromedp.WindowSize(1280, 900),
 	)
 	allocator, free := chromedp.NewExecAllocator(context.Background(), options...)

@@ -1,5 +1,7 @@
-// Package firefoxtest lets Go tests use a page in a real Firefox. It has some of the methods of package chromiumtest, with the same names
-// and behavior, so that one test can run in both browsers:
+// Package firefoxtest lets Go tests use a page in a real Firefox. A test calls [Open] and [Browser.Visitor], and then [Page.Goto],
+// [Page.Click], [Page.Type], [Page.WaitText] and [Page.Quiet].
+//
+// A Page has some of the methods of package chromiumtest, with the same names and behavior, so that one test can run in both browsers:
 //
 //	for _, p := range []page{chromiumtest.Open(t).Visitor(t), firefoxtest.Open(t).Visitor(t)} {
 //		p.Goto(url)

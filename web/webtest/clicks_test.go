@@ -207,7 +207,7 @@ func TestS43_AcceptedFormShowsNoOldValuesIfItsPageCannotBeLoaded(t *testing.T) {
 						return
 					}
 					_, _ = fmt.Fprintf(w, `<script type="module" src="/lockstep/static/0/lockstep.js"></script>`+
-						`<form data-ls-form="F" method="post"><input name="title" value="%s"></form>`, title)
+						`<form data-ls-form="F" data-ls-record="F." method="post"><input name="title" value="%s"></form>`, title)
 				}))
 				form := site.Visitor().Get("/").Form("form")
 				newLossy(site).lose(http.MethodGet, c.lost)

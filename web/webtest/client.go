@@ -41,7 +41,6 @@ type client struct {
 type connection struct {
 	transport
 	greeted time.Time
-	canSync bool
 	frozen  chan struct{} // closed by Thaw; nil while the page reads
 	over    chan struct{}
 	waiting [][]byte // frames to be written
@@ -260,7 +259,6 @@ func (c *client) apply(f *wire.Frame) {
 		if c.conn.greeted.IsZero() {
 			c.conn.greeted = time.Now()
 		}
-		c.conn.canSync = f.Sync
 		c.page.showStatus("connected")
 	case "synced":
 		c.synced = max(c.synced, f.Number)
@@ -469,15 +467,10 @@ func (s *scope) takeFrom(text string, err error) {
 	var fresh *html.Node
 	if err == nil {
 		doc := parsePage(text)
-		build := buildOf(doc)
-		switch own, other := languageOf(s.client.page.doc), languageOf(doc); {
-		case own == "" || own == other:
+		if own := languageOf(s.client.page.doc); own == "" || own == languageOf(doc) {
 			fresh = mostSimilar(s.node, elements(doc, isScope))
-		case other == "" && build == "": // during a deploy, the next server may have languages
-			s.refuse(&wire.Frame{Reason: wire.Failed, Retry: true})
-			return
 		}
-		if fresh == nil && build != buildOf(s.client.page.doc) {
+		if build := buildOf(doc); fresh == nil && build != buildOf(s.client.page.doc) {
 			s.client.page.outdatedBy = "build " + build
 		}
 	}

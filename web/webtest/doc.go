@@ -1,5 +1,7 @@
-// Package webtest tests live pages without a browser. This test opens a page for two visitors, submits a form as one of them, and checks
-// what the other one sees:
+// Package webtest tests live pages without a browser. A test calls [Serve], [Site.Visitor] and [Visitor.Get], and then [Page.Form],
+// [Page.Submit], [Page.WaitText] and [Page.Equal].
+//
+// This test opens a page for two visitors, submits a form as one of them, and checks what the other one sees:
 //
 //	func TestCounter(t *testing.T) {
 //		synctest.Test(t, func(t *testing.T) {

@@ -23,7 +23,7 @@ func TestFormKeepsItsKeyUntilTheActorHasAnswered(t *testing.T) {
 		mux := http.NewServeMux()
 		mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = w.Write([]byte(`<script type="module" src="/lockstep/static/0/lockstep.js"></script>` +
-				`<form data-ls-form="F" method="post" action="/act"><button>Go</button></form>`))
+				`<form data-ls-form="F" data-ls-record="F." method="post" action="/act"><button>Go</button></form>`))
 		})
 		mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
 			w.WriteHeader(statuses[len(keys)])

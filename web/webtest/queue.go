@@ -389,7 +389,7 @@ func (p *Page) untilCurrent() bool {
 		c, changed := p.client, p.changed
 		isCurrent := c == nil || !c.wanted()
 		if !isCurrent && c.isAnswered() {
-			if isCurrent = !c.conn.canSync || covered == c.count && c.synced >= mine; !isCurrent && covered != c.count {
+			if isCurrent = covered == c.count && c.synced >= mine; !isCurrent && covered != c.count {
 				mine, covered = c.sync(), c.count
 			}
 		}

@@ -24,18 +24,13 @@ type formRef struct{ id, record string }
 
 func (r formRef) String() string { return r.record + " " + r.id }
 
-// refOf returns what identifies a form. HTML of release 0.4 or older has only an id.
-func refOf(form *html.Node) formRef {
-	if !has(form, recordAttr) {
-		return formRef{attr(form, formAttr), attr(form, formAttr)}
-	}
-	return formRef{attr(form, formAttr), attr(form, recordAttr)}
-}
+// refOf returns what identifies a form.
+func refOf(form *html.Node) formRef { return formRef{attr(form, formAttr), attr(form, recordAttr)} }
 
 // becomes reports whether a later rendering is for the same record. That is also so if an empty hidden id has got a value.
 func (r formRef) becomes(later formRef) bool {
 	isCreated := strings.HasSuffix(r.record, ".") && strings.HasPrefix(later.record, r.record)
-	return r.record == later.record || r.id == later.id && (isCreated || r.record == r.id || later.record == later.id)
+	return r.record == later.record || r.id == later.id && isCreated
 }
 
 // isSameForm reports whether a later rendering has the same id, and is for the same record.
@@ -102,8 +97,8 @@ func (s *formState) isAboutOther(earlier, fresh *html.Node) bool {
 	return s.changesHidden(earlier, fresh, strings.Fields(attr(earlier, aboutAttr)+" "+attr(fresh, aboutAttr)))
 }
 
-// changesWatched is the same for the hidden fields of an edit form's record, whose change only causes an alert. HTML of release 0.6
-// watches none.
+// changesWatched is the same for the hidden fields of an edit form's record, whose change only causes an alert. A field counts only if
+// both renderings have it.
 func (s *formState) changesWatched(earlier, fresh *html.Node) bool {
 	later := strings.Fields(attr(fresh, watchedAttr))
 	isGone := func(name string) bool { return !slices.Contains(later, name) }

@@ -133,8 +133,8 @@ func (all *Fields) In(records ...reflect.Value) iter.Seq[*Field] {
 
 // ToStore returns the fields that an edit stores for a field or a nested struct of some records, or for nil those of the whole records.
 //
-// Unlike In, it returns the fields behind nil pointers. Release 0.4 reads only those, and workflows and keys compare an edit with the bytes
-// that it has stored. A type that is not small has too many, so a nil pointer behind another one counts as one field there.
+// Unlike In, it returns the fields behind nil pointers. Stored edits have only those, and workflows and keys compare an edit with the
+// stored bytes. A type that is not small has too many, so a nil pointer behind another one counts as one field there.
 func (all *Fields) ToStore(part *Field, records ...reflect.Value) iter.Seq[*Field] {
 	fields, nils := []*Field{part}, member.MaxDepth+1
 	if part == nil {

@@ -29,7 +29,7 @@ type Post struct {
 
 // destination is the part of a token that says where it is valid.
 type destination struct {
-	// Actions has the actions as they are written, the form's own first. Release 0.4 writes and checks nothing else.
+	// Actions has the actions as they are written, the form's own first.
 	Actions form.Marks `json:"a"`
 	// Addresses has those to which the actions lead. Their marks are keyed, so a visitor cannot search for two addresses with one mark.
 	Addresses form.Marks `json:"t,omitempty"`
@@ -177,12 +177,7 @@ func (f Form) arrivalAt(u *url.URL, basePath string, ids ...string) arrival {
 }
 
 // reaches reports whether the request has come to an address of a token.
-func (a arrival) reaches(d destination) bool {
-	if d.Addresses == "" { // release 0.4 has made it
-		return hasOneOf(d.Actions, a.actions)
-	}
-	return hasOneOf(d.Addresses, a.addresses)
-}
+func (a arrival) reaches(d destination) bool { return hasOneOf(d.Addresses, a.addresses) }
 
 func hasOneOf(marks form.Marks, wanted map[form.Mark]bool) bool {
 	for mark := range marks.All() {

@@ -214,8 +214,8 @@ func (q *Request) columnsOfGone(name string, row seenRow, id string) map[string]
 	return columns
 }
 
-// hasForeignID reports whether a row without an item has an id that the form has not made and that the list does not know. The client of
-// release 0.6 sends the rows that an update has brought without the token of that update.
+// hasForeignID reports whether a row without an item has an id that the form has not made and that the list does not know. A request
+// has such a row if an update has brought it, and FieldShows is missing or not valid.
 func (q *Request) hasForeignID(row sentRow, list *seen) bool {
 	id := edit.FieldsOf(row.list.Row).ID()
 	if id == nil || q.rowTokens[row.name].IsAdded {

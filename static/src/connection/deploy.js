@@ -44,9 +44,9 @@ const isOccupied = () =>
 /**
  * Reloads the page when that loses nothing, unless it has done so for this version of the server. The server's own
  * reload.js decides when. The promise is rejected if that cannot be loaded.
- * @param {string} [version]
+ * @param {string} version
  */
-export async function reloadOnce(version = build) {
+export async function reloadOnce(version) {
 	addEventListener("lockstep:accepted", onAccepted, true);
 	const { reloadFor } = await import("./reload.js");
 	const isAllowed = () => announce(document, "reload", {}, { cancelable: true });

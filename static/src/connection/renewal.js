@@ -19,7 +19,7 @@ let copy;
 let askers = new Set();
 let address = ""; // of the copy; a visit changes that of the page
 
-/** @param {Document} page @returns {string} the build that has rendered it, or "" for release 8a89a38 and earlier ones */
+/** @param {Document} page @returns {string} the build that has rendered it, or "" if it has no client */
 const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAttribute("content") ?? "";
 
 /** @param {boolean} withLazy the copy waits for lazy Objects @returns {Promise<Copy | null>} */
@@ -34,7 +34,6 @@ async function loadCopy(withLazy) {
 	const page = parsePage(await response.text());
 	const [own, other] = [document, page].map(languageOf);
 	const build = buildOf(page);
-	if (own && !other && !build) throw new Error("The server has no languages."); // during a deploy, the next one may have them
 	return {
 		scopes: own && own !== other ? [] : [...page.querySelectorAll("[data-ls-scope]")],
 		otherBuild: build === buildOf(document) ? undefined : build,

@@ -38,8 +38,6 @@ let count = 0; // of subscribes
 let asksForCompression = false; // the newest subscribe does
 let syncs = 0; // the number of the newest sync
 let synced = 0; // the number of the newest one that was answered
-/** @type {boolean | undefined} the server answers syncs */
-let canSync;
 let over = ""; // the status of every scope if the page must not reconnect
 let away = false; // the page is being left, or is in the back/forward cache
 let leaving = 0; // LEAVING for that long after the user began to leave
@@ -206,11 +204,10 @@ function deliver(frame) {
 	for (const scope of all) if (scope.answered && scope.instance === frame.i) scope.resync();
 }
 
-/** @param {{heartbeat: number, build: string, sync?: boolean}} frame */
+/** @param {{heartbeat: number, build: string}} frame */
 function hello(frame) {
 	connectedAt ||= performance.now();
 	heartbeat = frame.heartbeat;
-	canSync = frame.sync;
 	keepAlive();
 	show("connected");
 	showLater(); // if scopes get no answer
@@ -323,14 +320,14 @@ export function watchPage() {
 
 /**
  * Waits until the page has all that was committed before the call, also through interruptions. It does not wait if the
- * page gets no updates, or if its server does not answer syncs.
+ * page gets no updates.
  */
 export async function untilCurrent() {
 	let mine = 0;
 	let covered = 0; // the newest subscribe before that sync; each connection begins with one
 	while (wanted()) {
 		if (connectedAt && ![...scopes.values()].some((scope) => scope.busy)) {
-			if (!canSync || (covered === count && synced >= mine)) return;
+			if (covered === count && synced >= mine) return;
 			if (covered !== count) {
 				mine = ++syncs;
 				const named = [...scopes.values()].filter((scope) => scope.isNamedInSync).map(({ s }) => ({ s }));

@@ -250,12 +250,12 @@ export function pairDescribed(descriptions, root, fields, extent) {
  * Returns what the hidden values of a form say about it.
  * @param {Element} form
  * @param {Extent | "update"} extent
- * @param {Map<string, string>} [keys] stand for the values of rows that have none
+ * @param {Map<string, string>} keys stand for the values of rows that have none
  * @returns {{outsideRows: string, withItems: (name: string) => string}} a digest of the values outside of rows, and a
  *   function that replaces the index of each row in a name by a digest of the row's values. The index of an item can
  *   change.
  */
-export function readHidden(form, extent, keys) {
+function readHidden(form, extent, keys) {
 	const byRow = groupBy(hiddenInputs(form, extent), ({ name }) => ROW_NAME.exec(name)?.[0] ?? "");
 	const items = new Map(keys);
 	for (const [row, hidden] of byRow) {

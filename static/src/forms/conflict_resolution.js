@@ -95,7 +95,7 @@ function yieldDisputes(tracked, token) {
 		finish(echo) {
 			const next = tokenInputsOf(echo).get(name)?.value ?? "";
 			const yielded = all(echo, "[name=_ls_yield]").map(({ value }) => value);
-			const names = idNameOf(next) ? yielded : [name]; // a server of release 0.6 has given up the whole list
+			const names = idNameOf(next) ? yielded : [name]; // a token without ids stands for the whole list
 			const isTypedSince = (/** @type {string} */ cell) =>
 				cell !== name && controlsOf(form, cell).some((control) => isField(control) && isChangedSince(control, clicked));
 			for (const cell of names) if (!isTypedSince(cell)) takeValues(form, cell, echo);

@@ -9,7 +9,7 @@ import { groupBy } from "../fields/identity.js";
 import { lostTexts } from "../fields/snapshot.js";
 import { noteTurnedAway } from "../fields/unsaved.js";
 import { addressNow } from "../page/address.js";
-import { findForm, formIn } from "../page/alerts.js";
+import { findForm } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
 import { renderingsOf } from "./copy.js";
@@ -26,7 +26,6 @@ import {
 import { distrust } from "./memory.js";
 import { missingIn, quote } from "./lost_texts.js";
 import { userOf } from "./request.js";
-import { forOlderReleases, fromOlderRelease, isOlder } from "./draft_signin.js";
 import { changeDrafts, readDrafts } from "./draft_store.js";
 
 /** @import { Draft } from "./draft_content.js" */
@@ -138,8 +137,7 @@ export function keepForSignIn(sent, key, mayBeStored) {
 	noteTurnedAway(form);
 	const draft = takeDraft(form, dom(form).isConnected ? addressNow() : sent.from, true);
 	draft.texts.unshift(...lostTexts(sent.snapshot, form, false));
-	if (hasEntries(draft) || mayBeStored)
-		changeDrafts((olds) => addTo(olds, [forOlderReleases(asDue({ ...draft, key }), form)]));
+	if (hasEntries(draft) || mayBeStored) changeDrafts((olds) => addTo(olds, [asDue({ ...draft, key })]));
 }
 
 /** Forgets the draft of a submit that was accepted after all. @param {string} [key] */
@@ -207,11 +205,11 @@ export function returnDrafts() {
 	/** @param {Draft} draft @returns {boolean} whether it has returned */
 	const give = (draft) => {
 		if (draft.record === "") return draft.address === addressNow() && !!putEntries(page, draft.saved, "page");
-		const form = isOlder(draft) ? formIn(document, draft.id) : formFor(draft);
-		const readable = form && (isOlder(draft) ? fromOlderRelease(draft, form, addressNow()) : draft);
-		if (readable) putDraft(form, readable);
-		if (readable && draft.address !== addressNow()) distrust(draft.address); // the browser would restore it there too
-		return !!readable;
+		const form = formFor(draft);
+		if (!form) return false;
+		putDraft(form, draft);
+		if (draft.address !== addressNow()) distrust(draft.address); // the browser would restore it there too
+		return true;
 	};
 	changeDrafts((drafts) =>
 		drafts.filter((draft) => (isOfThisUser(draft) ? !draft.until || !give(draft) : !userOf(page))),
@@ -225,11 +223,7 @@ export function returnDrafts() {
 export function quoteUnplaced(address) {
 	const isLoading = !!page.querySelector("[data-ls-lazy] lockstep-placeholder");
 	const isUnplaced = (/** @type {Draft} */ draft) =>
-		!!draft.until &&
-		[address, ANY_PAGE].includes(draft.address) &&
-		!isOlder(draft) &&
-		isOfThisUser(draft) &&
-		!(draft.isLazy && isLoading);
+		!!draft.until && [address, ANY_PAGE].includes(draft.address) && isOfThisUser(draft) && !(draft.isLazy && isLoading);
 	if (!readDrafts().some(isUnplaced)) return;
 	changeDrafts((drafts) =>
 		drafts.flatMap((draft) => {

@@ -3,8 +3,8 @@
 /** @import { Draft } from "./draft_content.js" */
 
 const ITEM = "lockstep:drafts";
-/** Has the drafts of sign-ins, which pages of older releases read and write too. draft_signin.js has their format. */
-const SHARED_ITEM = "lockstep:entries";
+/** A page of release 0.7 reads both items, and stores the drafts of sign-ins in this one. */
+const SIGN_INS_OF_07 = "lockstep:entries";
 const PAGES = 50; // whose drafts are kept; a browser's history has about as many entries
 
 /** @type {Draft[] | undefined} all drafts, if the storage has not taken them */
@@ -12,7 +12,7 @@ let inMemory;
 
 /** @returns {Draft[]} the oldest first */
 export function readDrafts() {
-	const drafts = inMemory ?? [ITEM, SHARED_ITEM].flatMap(readItem);
+	const drafts = inMemory ?? [ITEM, SIGN_INS_OF_07].flatMap(readItem);
 	return drafts.filter(({ until }) => !until || until > Date.now());
 }
 
@@ -30,17 +30,11 @@ export function changeDrafts(change) {
 	const changed = change(readDrafts());
 	const addresses = [...new Set(changed.map(({ address }) => address).reverse())].slice(0, PAGES);
 	const drafts = changed.filter(({ address }) => addresses.includes(address));
-	inMemory = write(drafts) ? undefined : drafts;
+	writeItem(SIGN_INS_OF_07, []);
+	inMemory = writeItem(ITEM, drafts) ? undefined : drafts;
 	// A load ends the memory, so the storage gets at least the newest page.
-	if (inMemory) write(drafts.filter(({ address }) => address === addresses[0]));
-}
-
-/** @param {Draft[]} drafts @returns {boolean} whether the storage has taken them */
-function write(drafts) {
-	const draftsIn = (/** @type {string} */ item) =>
-		drafts.filter((draft) => "entries" in draft === (item === SHARED_ITEM));
-	writeItem(ITEM, []); // makes room for the other
-	return [SHARED_ITEM, ITEM].every((item) => writeItem(item, draftsIn(item)));
+	const isNewest = (/** @type {Draft} */ { address }) => address === addresses[0];
+	if (inMemory) writeItem(ITEM, drafts.filter(isNewest));
 }
 
 /** @param {string} item @param {unknown[]} list @returns {boolean} whether the storage has taken it */

@@ -2,7 +2,7 @@
 
 import { dom } from "./dom.js";
 
-export const IDENTITIES = ["id", "data-ls-instance", "data-ls", "data-ls-item", "data-ls-record", "data-ls-form"];
+export const IDENTITIES = ["id", "data-ls-instance", "data-ls", "data-ls-item", "data-ls-record"];
 
 /** @param {any} node @returns {string | undefined} what distinguishes the node from others of its kind */
 export function keyOf(node) {

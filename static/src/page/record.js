@@ -16,8 +16,8 @@ const RETIRED = "data-ls-retired";
  *   by name. Such an input can also be a version. A value is null if an answer has derived it from the user's entries.
  */
 
-/** Returns the record of a form. In HTML of release 0.4 or older, that is its id. @param {Element} form @returns {string} */
-export const recordOf = (form) => attribute(form, RECORD) || attribute(form, "data-ls-form");
+/** @param {Element} form @returns {string} */
+export const recordOf = (form) => attribute(form, RECORD);
 
 /** Returns the hidden inputs that an attribute names, without those that a widget shows. @param {Element} form @returns {HTMLInputElement[]} */
 export function inputsAbout(form, list = ABOUT) {
@@ -53,7 +53,7 @@ export const watchedInputs = (form) => inputsAbout(form, WATCHED);
 /** @param {Element} form */
 export const watchedOf = (form) => aboutOf(form, WATCHED);
 
-/** Returns the names that have two values. HTML and drafts of release 0.6 watch none. @param {About} one @param {About} other */
+/** Returns the names that both have, with different values. @param {About} one @param {About} other */
 export const changes = (one, other) => differences(one, other).filter((name) => name in one && name in other);
 
 /** Reports whether two forms have the same record and the same hidden values. @param {Element} form @param {Element} other */
@@ -72,19 +72,14 @@ export function postsAlike(form, from, to) {
 }
 
 /**
- * Makes a form and its rendering name their record alike, if they differ only in what one of them cannot know: HTML of
- * release 0.4 or older names none, and a record that is not stored yet has no id.
+ * Gives the form of a record that is not stored yet the id that its rendering has.
  * @param {Element} form
- * @param {Element} rendering has the id of the form
- * @param {boolean} mayBeStored the rendering is for the same page, so an id that it has is that of the form's new record
+ * @param {Element} rendering has the id of the form, and is for the same page
  */
-export function alignRecord(form, rendering, mayBeStored) {
-	const [old, now] = [attribute(form, RECORD), attribute(rendering, RECORD)];
-	if (!now) copyRecord(form, rendering);
-	else if (!old || (mayBeStored && old !== now && old.endsWith(".") && now.startsWith(old))) {
-		for (const one of withBase(form)) dom(one).setAttribute(RECORD, now);
-		if (!old) for (const one of withBase(form)) copyRecord(rendering, one);
-	}
+export function takeStoredRecord(form, rendering) {
+	const [old, now] = [recordOf(form), recordOf(rendering)];
+	if (!old.endsWith(".") || !now.startsWith(old)) return;
+	for (const one of withBase(form)) dom(one).setAttribute(RECORD, now);
 }
 
 /** @param {Element} from @param {Element} to */

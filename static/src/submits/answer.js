@@ -1,4 +1,4 @@
-// Reads the answer to a submit: of this release, of an earlier one, of an application's own handler or of a proxy.
+// Reads the answer to a submit: of Lockstep, of an application's own handler or of a proxy.
 // docs/internals/protocol.md lists the answers.
 
 import { excerptOf } from "../page/excerpt.js";

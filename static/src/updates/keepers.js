@@ -5,7 +5,7 @@ import { FORM, idOf, pairForms } from "../fields/errors.js";
 import { groupBy } from "../fields/identity.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { alignRecord, isAboutSame, isRetired, postsAlike, recordOf, retire } from "../page/record.js";
+import { isAboutSame, isRetired, postsAlike, recordOf, retire, takeStoredRecord } from "../page/record.js";
 
 /** @typedef {(form: HTMLFormElement, rendering: HTMLFormElement) => void} Step */
 
@@ -44,21 +44,21 @@ function matchForms(current, fresh) {
 	const renderings = all(fresh, FORM);
 	if (!renderings.length) return [];
 	const forms = allWithPortals(current, FORM);
-	alignRecords(forms, renderings, true);
+	alignRecords(forms, renderings);
 	const pairs = pairForms(current, fresh);
 	const [paired, records] = [new Set(pairs.map(([form]) => form)), new Set(renderings.map(recordOf))];
 	for (const form of forms) if (!paired.has(form) && records.has(recordOf(form))) retire(form);
 	return pairs;
 }
 
-/** @param {Element[]} forms @param {Element[]} renderings @param {boolean} isSamePage */
-function alignRecords(forms, renderings, isSamePage) {
+/** @param {Element[]} forms @param {Element[]} renderings of the same page */
+function alignRecords(forms, renderings) {
 	const [olds, news] = [forms, renderings].map((some) => new Set(some.map(recordOf)));
 	const unmatched = forms.filter((form) => !news.has(recordOf(form)));
 	const byID = groupBy(unmatched, idOf);
 	for (const rendering of renderings) {
 		const form = !olds.has(recordOf(rendering)) && byID.get(idOf(rendering))?.shift();
-		if (form) alignRecord(form, rendering, isSamePage && !isRetired(form));
+		if (form && !isRetired(form)) takeStoredRecord(form, rendering);
 	}
 }
 
@@ -75,7 +75,7 @@ const isKept = (form) => !!dom(form).closest("[data-ls-keep]");
  */
 export function formsLeftBy(root, fresh, from, to) {
 	const forms = allWithPortals(root, FORM);
-	alignRecords(forms, all(fresh, FORM), from === to);
+	if (from === to) alignRecords(forms, all(fresh, FORM));
 	const stays = (/** @type {[Element, Element]} */ [form, rendering]) =>
 		from === to || isKept(form) || (isAboutSame(form, rendering) && postsAlike(form, from, to));
 	const staying = new Set(pairForms(root, fresh).flatMap((pair) => (stays(pair) ? pair[0] : [])));

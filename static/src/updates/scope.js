@@ -24,7 +24,6 @@ import { copyScopeAttributes, keepNewer, PAUSED } from "./nested.js";
 import { inScope, scopeOf } from "./places.js";
 import { expand } from "../connection/difference.js";
 import { findScope } from "../connection/renewal.js";
-import { reloadOnce } from "../connection/deploy.js";
 import { announceStatus, forgetStatus } from "../connection/notice.js";
 import { reportNoPlace } from "./warnings.js";
 import { idle, interrupted, join, leave, reconnect, subscribe } from "../connection/socket.js";
@@ -354,8 +353,6 @@ export class Scope {
 				reason === "denied" ? "denied" : "failed",
 			);
 			if (reason === "limit") this.#later(60000);
-			// A server of release 8a89a38 or earlier lacks a component. Later ones close the connection.
-			if (reason === "unknown") reloadOnce().catch(() => {});
 		}
 	}
 

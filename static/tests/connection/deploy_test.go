@@ -1,25 +1,20 @@
 package connection_test
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
@@ -69,37 +64,20 @@ func startCounterBuild(t *testing.T, component, key string) counterBuild {
 	return b
 }
 
-// withOlderClients serves a build, and gives the page /?release=COMMIT the client and the markup of that release.
+// withReleasedClient serves a build, and gives the page /?client=released the client of the last release.
 //
-// A client that is not frozen comes from its release, below a digest that no build has. So the next build treats it as another client, even
-// while the two are equal.
-func withOlderClients(t *testing.T, build http.Handler, releases ...string) http.Handler {
-	buildElement := regexp.MustCompile(`<meta name="lockstep-build"[^>]*>`)
+// That client has a digest that no build has. So the next build treats it as another client, even while the two are equal.
+func withReleasedClient(t *testing.T, build http.Handler) http.Handler {
+	entry := fixture.EntryOfLastRelease(t)
 	mux := http.NewServeMux()
 	mux.Handle("/", build)
-	digests := map[string]string{}
-	for _, release := range releases {
-		files, digest := fixture.ReleasedClient(t, release)
-		if !slices.Contains(fixture.ReleasesWithModules, release) {
-			digest = release
-			for name, body := range files {
-				mux.HandleFunc("/lockstep/static/"+digest+"/"+name, func(w http.ResponseWriter, r *http.Request) {
-					http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
-				})
-			}
-		}
-		digests[release] = digest
-	}
+	mux.HandleFunc("/lockstep/static/released/lockstep.js", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, entry) })
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) {
 		page := httptest.NewRecorder()
 		build.ServeHTTP(page, r)
 		html := page.Body.String()
-		release := r.FormValue("release")
-		if release != "" {
-			html = strings.ReplaceAll(html, "/static/"+static.Digest(), "/static/"+digests[release])
-		}
-		if slices.Contains(fixture.ReleasesWithModules, release) { // later releases name their build
-			html = buildElement.ReplaceAllString(html, "")
+		if r.FormValue("client") == "released" {
+			html = strings.ReplaceAll(html, "/static/"+static.Digest(), "/static/released")
 		}
 		_, _ = fmt.Fprint(w, html)
 	})
@@ -108,22 +86,21 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 
 // With another key, the server cannot read the token, so only the client can find out that the names have changed.
 func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
-	releases := releasetest.Sample(releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06)
 	for name, key := range map[string]string{"same key": "a", "another key": "b"} {
 		t.Run(name, func(t *testing.T) {
 			old := startCounterBuild(t, "before", "a")
 			var serving atomic.Pointer[http.Handler]
-			serving.Store(new(withOlderClients(t, old, releases...)))
+			serving.Store(new(withReleasedClient(t, old)))
 			srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { (*serving.Load()).ServeHTTP(w, r) }))
 			t.Cleanup(srv.Close)
 			pages := map[string]*chromiumtest.Page{}
-			for _, release := range append(releases, "") {
+			for _, client := range []string{"released", "current"} {
 				p := chromiumtest.Open(t).Visitor(t)
 				p.BeforeEveryPage(`Math.random = () => 0.02; sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1`)
-				p.Goto(srv.URL + "/?release=" + release)
+				p.Goto(srv.URL + "/?client=" + client)
 				fixture.Connected(p)
 				p.Type("#draft", "unsaved")
-				pages[release] = p
+				pages[client] = p
 			}
 
 			renamed := startCounterBuild(t, "after", key)
@@ -132,10 +109,10 @@ func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
 			for _, p := range pages {
 				p.WaitFor(`document.querySelector(".ls-notice button") && performance.getEntriesByType("resource").some(r => r.name.endsWith("/reload.js"))`)
 			}
-			for release, p := range pages {
+			for client, p := range pages {
 				p.Eval(`new Promise(r => setTimeout(r, 300))`, nil) // longer than the random wait before a reload
 				if got := p.String(`draft.value + sessionStorage.loads`); got != "unsaved1" {
-					t.Errorf("with the client %q, the field and the number of loads are %q", release, got)
+					t.Errorf("with the client %q, the field and the number of loads are %q", client, got)
 				}
 				p.Eval(`draft.value = ""`, nil)
 			}
@@ -144,10 +121,10 @@ func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
 				fixture.Connected(p)
 			}
 			renamed.increase()
-			for release, p := range pages {
+			for client, p := range pages {
 				p.WaitText("#after", "1")
 				if loads := p.String(`sessionStorage.loads`); loads != "2" {
-					t.Errorf("with the client %q, the page was loaded %s times, want 2", release, loads)
+					t.Errorf("with the client %q, the page was loaded %s times, want 2", client, loads)
 				}
 			}
 		})

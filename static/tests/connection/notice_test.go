@@ -106,7 +106,7 @@ func TestNoticeCoversNothingThatCannotBeScrolledIntoView(t *testing.T) {
 }
 
 func TestR25_ReloadWaitsWhileAFormIsBusy(t *testing.T) {
-	st := fixture.NewStub(t, fixture.Scope("A", "1", "")+`<form id="order" data-ls-form="f" aria-busy="true"></form>`)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", "")+`<form id="order" data-ls-form="f" data-ls-record="f." aria-busy="true"></form>`)
 	p := chromiumtest.Open(t).Visitor(t)
 	// The reload is tried after a random time, here 1 ms, and again every second. The test runs those timers.
 	p.BeforeEveryPage(`Math.random = () => 0.0002; window.asked = 0

@@ -10,7 +10,7 @@ import (
 
 func TestS47_ReloadWaitsWhileAQuoteIsShown(t *testing.T) {
 	st := fixture.NewStub(t, `<div data-ls-flash></div>`+fixture.Scope("A", "1",
-		`<div data-ls="k"><form method="post" action="/memo" data-ls-form="f"><input id="text" name="text"></form></div>`))
+		`<div data-ls="k"><form method="post" action="/memo" data-ls-form="f" data-ls-record="f."><input id="text" name="text"></form></div>`))
 	st.Mux.HandleFunc("GET /lockstep/static/{digest}/reload.js", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", fixture.JavaScript)
 		_, _ = io.WriteString(w, `export const reloadFor = (version, isUnsaved) => { window.reloadWaits = isUnsaved }`)

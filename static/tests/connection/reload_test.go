@@ -80,7 +80,7 @@ func TestR25_ReloadWaitsForUnsavedInputAndCanBePrevented(t *testing.T) {
 
 func TestU6_ReloadWaitsWhileTheUserReadsTheAnswerToASubmit(t *testing.T) {
 	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+
-		`<div data-ls-flash></div><form method="post" action="/draw" data-ls-form="f"><button id="send">Draw a number</button></form>`)
+		`<div data-ls-flash></div><form method="post" action="/draw" data-ls-form="f" data-ls-record="f."><button id="send">Draw a number</button></form>`)
 	st.Mux.HandleFunc("POST /draw", func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, `{"next":"","flash":"Your number is 4711."}`)
 	})
@@ -104,23 +104,6 @@ func TestU6_ReloadWaitsWhileTheUserReadsTheAnswerToASubmit(t *testing.T) {
 	}
 	p.Eval(`void timers.forEach(f => f())`, nil)
 	p.WaitFor(`!reloadWaits()`)
-}
-
-// Release 8a89a38 answers "unknown" to a new page that shows a new component, during a rolling deploy or after a rollback.
-func TestU6_PageReloadsOnceIfAnOlderServerLacksAComponent(t *testing.T) {
-	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="a">1</b>`)+fixture.Scope("B", "1", `<b data-ls="b">1</b>`))
-	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
-		return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "unknown"}}
-	})
-	p := chromiumtest.Open(t).Visitor(t)
-	p.BeforeEveryPage(`Math.random = () => 0.02; sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1`)
-	p.Goto(st.URL)
-	p.WaitFor(`sessionStorage.loads > 1 && ` + fixture.ScopeStatuses + ` === "gone,gone"`)
-	p.Eval(`new Promise(r => setTimeout(r, 500))`, nil)
-	if st.Visits() != 2 {
-		t.Errorf("%d loads, want 2", st.Visits())
-	}
-	p.Quiet()
 }
 
 // Such a page could not know that it was already reloaded.

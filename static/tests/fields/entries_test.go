@@ -74,12 +74,12 @@ func TestS14_RestoredValueHasNoErrorUntilTheUserLeavesItsField(t *testing.T) {
 }
 
 const (
-	storedDrafts = `sessionStorage["lockstep:entries"]`
+	storedDrafts = `sessionStorage["lockstep:drafts"]`
 	noteValues   = `[...document.querySelectorAll("form :is(input,select):not([type=hidden])")].map((f) => f.type === "checkbox" ? f.checked : f.value)`
 )
 
-// openNoteForm opens a form with these fields. Its submits lead to a sign-in page.
-func openNoteForm(t *testing.T, fields string) (*fixture.Site, fixture.Window) {
+// newNoteForm serves a form with these fields. Its submits lead to a sign-in page.
+func newNoteForm(t *testing.T, fields string) *fixture.Site {
 	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.AddNote, "/note/a"), fields, `<button id="send">Send</button>`)))
 	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if fixture.IsSubmit(r) {
@@ -88,7 +88,12 @@ func openNoteForm(t *testing.T, fields string) (*fixture.Site, fixture.Window) {
 			next.ServeHTTP(w, r)
 		}
 	})
-	p := fixture.InChromium(t)
+	return s
+}
+
+// openNoteForm opens the page of newNoteForm.
+func openNoteForm(t *testing.T, fields string) (*fixture.Site, fixture.Window) {
+	s, p := newNoteForm(t, fields), fixture.InChromium(t)
 	s.Open(p)
 	return s, p
 }
@@ -112,23 +117,31 @@ func TestS10_DraftForASignInHasNoSecretsAndNoHiddenValues(t *testing.T) {
 	if draft := p.String(storedDrafts); strings.Contains(draft, "private") {
 		t.Errorf("the tab has stored %s", draft)
 	}
-	// Release 8a89a38 reads these, if a process of it serves the next page.
-	fixture.WantJS(t, p, `JSON.parse(`+storedDrafts+`)[0].entries.slice(0, 2).join(" ")`, `["text",false],text ["tag",false]+,bob`)
 	s.Open(p)
 	fixture.WantJS(t, p, noteValues, "text,,bob,row,,,,")
 }
 
-func TestS10_DraftOfRelease8a89a38ComesBack(t *testing.T) {
-	s, p := openNoteForm(t, `<input type="hidden" name="id" value="7"><input name="text"><input name="tag"><input name="tag">
-		<input type="checkbox" name="box" value="a"><select name="size"><option>S<option>M</select><input name="lines.0.item">
-		<input type="hidden" name="rows.0.id" value="3"><input name="rows.0.qty">`)
-	p.Eval(storedDrafts+` = JSON.stringify([{id: document.forms[0].dataset.lsForm, user: "", until: Date.now() + 1e6, entries: [
-		['["text",false]', "hello"], ['["tag",false]+', "second"], ['["box","a"]', true], ['["size",false]', ["M"]],
-		['["lines.0.item",false]', "tea"], ['["rows.0.qty",false]', "12"],
-	]}])`, nil)
-	s.Open(p)
-	fixture.WantJS(t, p, noteValues, "hello,,second,true,M,tea,")
-	fixture.WantJS(t, p, `document.forms[0].innerText.includes("You had entered: 12")`, "true") // its row can have another item
+func TestU6_DraftOfASignInPassesBetweenTheLastReleaseAndThisBuild(t *testing.T) {
+	released, current := fixture.EntryOfLastRelease(t), fixture.Path("static/dist/lockstep.js")
+	for name, c := range map[string]struct{ writer, reader string }{"deploy": {released, current}, "rollback": {current, released}} {
+		t.Run(name, func(t *testing.T) {
+			s, p := newNoteForm(t, `<input type="hidden" name="id" value="7"><input id="text" name="text">
+				<input type="hidden" name="rows.0.id" value="3"><input id="row" name="rows.0.qty">`), fixture.InChromium(t)
+			s.Set(func() { s.Entry = c.writer })
+			s.Open(p)
+			p.Type("#text", "hello")
+			p.Type("#row", "12")
+			p.Click("#send")
+			p.WaitFor(`document.title === "Plain"`)
+
+			s.Set(func() { s.Entry = c.reader })
+			s.Open(p)
+			fixture.WantJS(t, p, noteValues, "hello,12")
+			fixture.WantJS(t, p, `document.forms[0].innerText.includes("This form may not have been sent.")`, "true")
+			s.Open(p) // a draft returns once
+			fixture.WantJS(t, p, noteValues, ",")
+		})
+	}
 }
 
 func TestS29_EntriesReturnToTheirRowsAfterBack(t *testing.T) {

@@ -291,7 +291,7 @@ func rowsForm(row string, items ...string) string {
 		keys = append(keys, fmt.Sprintf("%d..%s", i, item))
 		rows.WriteString(strings.NewReplacer("#", fmt.Sprint(i), "@", item).Replace(row))
 	}
-	return fmt.Sprintf(`<form data-ls-form="f">%s<input type="hidden" name="_ls_shown" value='{"lists":{"rows":{"strict":true,"rows":"%s"}}}'></form>`,
+	return fmt.Sprintf(`<form data-ls-form="f" data-ls-record="f.">%s<input type="hidden" name="_ls_shown" value='{"lists":{"rows":{"strict":true,"rows":"%s"}}}'></form>`,
 		rows.String(), strings.Join(keys, " "))
 }
 

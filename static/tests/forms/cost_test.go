@@ -93,7 +93,7 @@ const longFormSteps = `{
 			const render = (version) => parsePage("<div><form method=post>" +
 				each("<p>Row #<input type=hidden name=id value=#><input name=note><input type=radio name=r# value=a>" +
 					"<input type=radio name=r# value=b>" + version + "</p>") +
-				"</form>" + each("<form data-ls-form=f#>" + version + "</form>") + "</div>").body.firstChild
+				"</form>" + each("<form data-ls-form=f# data-ls-record=f#.>" + version + "</form>") + "</div>").body.firstChild
 			const root = document.body.appendChild(document.importNode(render("old"), true))
 			for (const field of root.querySelectorAll("[name=note],[value=b]")) field.type === "radio" ? field.checked = true : field.value = "typed"
 			morph(root, render("new"))

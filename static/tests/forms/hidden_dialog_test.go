@@ -71,7 +71,7 @@ func TestS47_DialogIsHiddenAndShownWithoutAnUpdate(t *testing.T) {
 
 // The status of an Object hides a dialog that is outside of it, as in the starter.
 func TestS47_HiddenDialogLeavesTheNoticeAndIsNotQuotedAfterASignOut(t *testing.T) {
-	const dialog = `<dialog open data-ls-modal="/"><form data-ls-form="memo"><input id="text" name="text"></form></dialog>`
+	const dialog = `<dialog open data-ls-modal="/"><form data-ls-form="memo" data-ls-record="memo."><input id="text" name="text"></form></dialog>`
 	for _, c := range []struct{ reason, page, want string }{
 		{"denied", fixture.Scope("A", "1", "team") + dialog, ""},
 		{"denied", fixture.Scope("A", "1", dialog), ""},

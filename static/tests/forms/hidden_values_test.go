@@ -3,7 +3,6 @@ package forms_test
 import (
 	"context"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"os"
@@ -307,20 +306,12 @@ func TestS46_OwnSaveThatChangesAHiddenFieldCausesNoAlert(t *testing.T) {
 }
 
 var (
-	// memoWithVersion watches its hidden field from the second tick on, as if a deploy had replaced release 0.6.
+	// memoWithVersion has a hidden field from the second tick on.
 	memoWithVersion = tickingView("memo_with_version", func(ticks int) templ.Component {
-		return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-			var form strings.Builder
-			if err := editMemo("task")(ticks).Render(ctx, &form); err != nil {
-				return err
-			}
-			html := form.String()
-			if ticks == 1 {
-				html = strings.Replace(html, ` data-ls-watched="task"`, "", 1)
-			}
-			_, err := io.WriteString(w, html)
-			return err
-		})
+		if ticks == 1 {
+			return fixture.Within(memoEditForm.Form("/memo"), memoText)
+		}
+		return editMemo("task")(ticks)
 	})
 	memoOfTask = tickingView("memo_of_task", func(ticks int) templ.Component {
 		return fixture.Within(memoForm.Form("/memo", autosaves...), hiddenInput("task", ticks), `<input id="text" name="text" value="Call">`)

@@ -1,12 +1,8 @@
 package forms_test
 
 import (
-	"bytes"
-	"context"
 	"fmt"
-	"io"
 	"net/url"
-	"regexp"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -48,49 +44,6 @@ func TestS46_FormOfAnotherRecordGetsTheEventAndClosesTheDialog(t *testing.T) {
 	fixture.WantJS(t, p, `[window.acceptedIn === text.form, box.open, text.value, `+shownMessages+`]`, "true,false,,")
 	if got := s.storedMemos(); len(got) != 1 || got[0].ID != "1" {
 		t.Errorf("stored %+v, want one memo for record 1", got)
-	}
-}
-
-// memoOfRelease04View has a form that lacks the attributes of its record at each even tick, as release 0.4 renders it.
-var memoOfRelease04View = tickingView("memo_of_release04", func(ticks int) templ.Component {
-	form := memoWith(hiddenInput("id", 7))
-	if ticks%2 == 1 {
-		return form
-	}
-	return withoutRecord(form)
-})
-
-func withoutRecord(content templ.Component) templ.Component {
-	attributes := regexp.MustCompile(` data-ls-(record|about)="[^"]*"`)
-	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		var html bytes.Buffer
-		if err := content.Render(ctx, &html); err != nil {
-			return err
-		}
-		_, err := w.Write(attributes.ReplaceAll(html.Bytes(), nil))
-		return err
-	})
-}
-
-func TestS46_UpdateOfAnOlderServerKeepsTheFormAndItsEntries(t *testing.T) {
-	for _, attribute := range []string{"", "data-ls-merge"} {
-		for _, first := range []string{"this release", "release 0.4"} {
-			t.Run(first+" "+attribute, func(t *testing.T) {
-				p := fixture.InChromium(t)
-				s := openMemoSite(t, p, always(`<div `, attribute, `>`, memoOfRelease04View, `</div>`))
-				if first == "release 0.4" {
-					s.Tick("a")
-					s.Open(p)
-					fixture.WantJS(t, p, `text.form.hasAttribute("data-ls-record")`, "false")
-				}
-				p.Eval(`window.first = text.form`, nil)
-				p.Type("#text", "Call Ada")
-				for range 3 {
-					s.Push(p)
-					fixture.WantJS(t, p, `[text.form === first, document.activeElement.id, text.value, `+shownMessages+`]`, "true,text,Call Ada,")
-				}
-			})
-		}
 	}
 }
 

@@ -1,7 +1,6 @@
 package interactions_test
 
 import (
-	"bytes"
 	"context"
 	"database/sql"
 	"errors"
@@ -23,7 +22,6 @@ import (
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
-	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
@@ -355,18 +353,4 @@ func TestN6_LinkShowsTheContentWithoutJavaScript(t *testing.T) {
 	p.Type("#inner [name=text]", "bad")
 	p.Click("#inner button")
 	p.WaitText("#inner [role=alert]", "Not that.")
-}
-
-// During a deploy, a page can get its client from a process of an earlier release.
-func TestN6_ClientOfRelease8a89a38ShowsTheContent(t *testing.T) {
-	s, p := newLazySite(t), fixture.InChromium(t)
-	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		recorded := httptest.NewRecorder()
-		next.ServeHTTP(recorded, r)
-		recorded.Body = bytes.NewBufferString(strings.ReplaceAll(recorded.Body.String(), static.Digest(), "06f728d0d0fe1d0e"))
-		fixture.Replay(w, recorded)
-	})
-	p.Goto(s.URL + "/long")
-	waitForRows(p, "far", 4) // it does not wait until that is visible
-	fixture.WantJS(t, p, `"" + document.querySelectorAll("lockstep-placeholder").length`, "0")
 }

@@ -3,11 +3,9 @@ package page_test
 import (
 	"fmt"
 	"net/http"
-	"path/filepath"
 	"sync"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
@@ -122,28 +120,4 @@ func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
 	fixture.WantOutcomes(t, p, "refused")
 	s.Open(p)
 	fixture.WantJS(t, p, flashText, "")
-}
-
-// The page runs the entry of the release. This build serves its further modules and answers its submit, as after a deploy.
-func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
-	entry := filepath.Join(releasetest.Tree(t, releasetest.Release03), "static", "dist", "lockstep.js")
-	form := fixture.NoteForm("n", "a", "/echo")
-	for name, body := range map[string][]any{"load": {form}, "visit": {`<div data-ls-visit="/thanks">`, form, `</div>`}} {
-		t.Run(name, func(t *testing.T) {
-			s := fixture.NewSite(t, body...)
-			s.Set(func() { s.Entry = entry })
-			p := fixture.InChromium(t)
-			s.Open(p)
-			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-				if tab := r.Header.Get("Lockstep-Tab"); tab != "" {
-					t.Errorf("the page has the client of this build: it names the tab %s", tab)
-				}
-				next.ServeHTTP(w, r)
-			})
-			p.Eval(`void Lockstep.submit(n.form, {values: {text: "tea"}})`, nil)
-			p.WaitText("[data-ls-flash]", "Added tea")
-			s.Open(p)
-			fixture.WantJS(t, p, flashText, "")
-		})
-	}
 }

@@ -21,14 +21,14 @@ func TestS27_FreshCopyDuringADeployThatAddsLanguages(t *testing.T) {
 	p.Goto(st.URL)
 	fixture.Connected(p)
 	st.AnswerWith(fixture.Stale)
-	st.Set(func(st *fixture.Stub) { st.Body = fixture.Scope("new", "1", `<b data-ls="a">fourth</b>`) })
-	loads := st.Visits()
+	p.Eval(`Math.random = () => 0.02; window.isSameDocument = true`, nil)
+	st.Set(func(st *fixture.Stub) {
+		st.Body = `<meta name="lockstep-build" content="without languages">` + fixture.Scope("new", "1", `<b data-ls="a">fourth</b>`)
+	})
 	st.CloseAll(1012, "10")
-	st.Await("a second copy", func() bool { return st.Visits() >= loads+2 })
-	if got := p.Text("b"); got != "dritte" {
-		t.Errorf("after a copy without a language, the page shows %q", got)
+	p.WaitText("b", "fourth")
+	if p.Bool(`!!window.isSameDocument`) {
+		t.Error("a German page has taken a part of a copy without a language, and has not reloaded")
 	}
-	st.Set(func(st *fixture.Stub) { st.Body = german + fixture.Scope("new", "1", `<b data-ls="a">fünfte</b>`) })
-	p.WaitText("b", "fünfte")
 	p.Quiet()
 }

@@ -67,7 +67,7 @@ func TestScriptThatLoadsAfterAnUpdateGetsTheNewestData(t *testing.T) {
 }
 
 func TestPageWithoutScopesOpensNoSocket(t *testing.T) {
-	st := fixture.NewStub(t, `<form data-ls-form="f"><input data-ls-doing="typing"></form>`)
+	st := fixture.NewStub(t, `<form data-ls-form="f" data-ls-record="f."><input data-ls-doing="typing"></form>`)
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(`window.sockets = 0; window.WebSocket = class { constructor() { sockets++ } }`)
 	p.Goto(st.URL)

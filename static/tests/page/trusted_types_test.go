@@ -53,7 +53,7 @@ func TestUpdatesChangeWhatTrustedTypesGuard(t *testing.T) {
 }
 
 func TestPendingChangeOfAButtonWithAHandlerIsUndoneUnderTrustedTypes(t *testing.T) {
-	const form = `<form data-ls-form="f" method="post" action="/act"><button id="go" onclick="window.clicked = true" onblur="void 1">Send</button>` +
+	const form = `<form data-ls-form="f" data-ls-record="f." method="post" action="/act"><button id="go" onclick="window.clicked = true" onblur="void 1">Send</button>` +
 		`<template data-ls-meanwhile="replace"><button onblur="void 2">Sending<script type="application/json">{}</script></button></template></form>`
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		st := fixture.NewStub(t, fixture.Scope("A", "1", form))

@@ -162,8 +162,8 @@ func TestFormTriesAgainWithTheSameKey(t *testing.T) {
 }
 
 func TestClientLeavesOtherFormsToTheBrowser(t *testing.T) {
-	st := fixture.NewStub(t, `<form method="get" data-ls-form="G" action="/frame"><button id="get">x</button></form>
-		<form method="post" data-ls-form="P" action="/act"><button id="prevented">x</button></form>`)
+	st := fixture.NewStub(t, `<form method="get" data-ls-form="G" data-ls-record="G." action="/frame"><button id="get">x</button></form>
+		<form method="post" data-ls-form="P" data-ls-record="P." action="/act"><button id="prevented">x</button></form>`)
 	h := &fixture.Posts{Answer: next("/")}
 	st.Mux.Handle("POST /act", h)
 	p := chromiumtest.Open(t).Visitor(t)
@@ -288,7 +288,7 @@ func TestAlertsAreInsertedAfterTheFormIsBusy(t *testing.T) {
 	}
 }
 
-const settings = `<form data-ls-form="F" method="post" action="/act"><input name="qty" id="qty" value="%[1]s">` +
+const settings = `<form data-ls-form="F" data-ls-record="F." method="post" action="/act"><input name="qty" id="qty" value="%[1]s">` +
 	`<select name="button" id="sel"><option%[2]s>a</option><option%[3]s>b</option></select><button id="go">Go</button></form>`
 
 // The message changes what the server renders into the form. The update can arrive before or after the answer.

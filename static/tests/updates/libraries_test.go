@@ -80,7 +80,7 @@ func TestR20TurboVisitsKeepOneSubscriptionForEachScope(t *testing.T) {
 func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 	part := func(r, text string) string {
 		return `<section>` + fixture.Scope("A", r, `<div data-ls="k"><b>`+text+`</b>
-			<form data-ls-form="f1" method="post" action="/act" data-turbo="false"><input type="hidden" name="_ls_form" value="f1"><input id="say" name="say"><button>Go</button></form></div>`) + `</section>`
+			<form data-ls-form="f1" data-ls-record="f1." method="post" action="/act" data-turbo="false"><input type="hidden" name="_ls_form" value="f1"><input id="say" name="say"><button>Go</button></form></div>`) + `</section>`
 	}
 	st := fixture.NewStub(t, "")
 	serveWithOthers(t, st, map[string]string{"page": `
@@ -154,7 +154,7 @@ func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 // The application's own handler answers with a redirect. Its next page is fetched once, because it can have a flash message.
 func TestTurboShowsThePageToWhichAFormRedirects(t *testing.T) {
 	st := fixture.NewStub(t, "")
-	form := `<form data-ls-form="f1" method="post" action="/act"><input type="hidden" name="_ls_key" value="key1"><button>Go</button></form>`
+	form := `<form data-ls-form="f1" data-ls-record="f1." method="post" action="/act"><input type="hidden" name="_ls_key" value="key1"><button>Go</button></form>`
 	serveWithOthers(t, st, map[string]string{"page": fixture.Scope("A", "1", `<b data-ls="k">1</b>`) + form, "next": fixture.Scope("A", "2", `<b data-ls="k">2</b>`)})
 	var posts, gets atomic.Int32
 	st.Mux.HandleFunc("GET /done", func(w http.ResponseWriter, r *http.Request) {

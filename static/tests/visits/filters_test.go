@@ -74,7 +74,7 @@ func writeShelf(w http.ResponseWriter, r *http.Request) {
 		<select id="size" name="size"><option value="">any</option><option` + onlyIf(list.Has("size"), " selected") + `>big</option></select></form>
 		<nav data-ls-filter><a id="every" href="/shelf` + with("status", "", "page", "") + `">All</a>
 		<a id="draft" href="/shelf` + with("status", "draft", "page", "") + `">Draft</a></nav>
-		<form method="post" action="/save" data-ls-form="note" data-ls-warns><input id="note" name="note"></form>
+		<form method="post" action="/save" data-ls-form="note" data-ls-record="note." data-ls-warns><input id="note" name="note"></form>
 		<div id="rows"><a id="sort" data-ls-filter href="/shelf` + with("sort", "name", "page", "") + `">Name</a>
 		<a id="row" href="/shelf` + with("edit", "7") + `">Row</a> <a id="path" href="/shelf/edit` + with("edit", "7") + `">Row</a>
 		<a id="item" href="/shelf/item">Item</a> <a id="file" href="/shelf/file">File</a> <a id="away" href="/frame">Away</a> <a id="three" href="/shelf` + with("page", "3") + `">3</a>

@@ -60,7 +60,7 @@ func writeBoard(w http.ResponseWriter, r *http.Request) {
 		<body data-ls-visit="/boards /other/" class="%[2]s"><nav><a id="two" href="2">two</a> <a id="end" href="3#last">end</a>
 		<form action="found"><input id="q" name="q"></form></nav><div role="status" data-ls-flash>%[6]s</div><h1>%[2]s%[7]s</h1>%[8]s
 		<form method="post"><input id="draft" name="draft" %[9]s><input id="secret" type="password"></form>
-		<form method="post" action="/act" data-ls-form="%[2]s"><button id="send">send</button></form>
+		<form method="post" action="/act" data-ls-form="%[2]s" data-ls-record="%[2]s."><button id="send">send</button></form>
 		<details id="more"><summary>more</summary></details><dialog id="modal"><a id="inner" href="4">four</a></dialog>
 		<section></section><section id="last"></section></body></html>`,
 		only("lang", "de", "en"), name, head, static.Digest(), only("user", "bob", "ada"), flash, r.FormValue("q"),

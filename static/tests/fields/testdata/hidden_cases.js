@@ -16,7 +16,7 @@ const indexed = (...ids) => {
 	const inputs = ids.map((id, i) => `<p>${hidden(`r.${i}.id`, id)}${hidden(`r.${i}.v`)}</p>`).join("");
 	return form(
 		`${inputs}<input type=hidden name=_ls_shown value='${JSON.stringify({ lists: { r: list } })}'>`,
-		"data-ls-form=f",
+		"data-ls-form=f data-ls-record=f.",
 	);
 };
 

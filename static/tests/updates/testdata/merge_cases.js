@@ -109,7 +109,7 @@ const plainRow = (name) => `<li>${name}</li>`;
 
 /** Renders a form with a wrapper for a widget, and a text beside it. */
 const whole = (value, beside = "", label = "") =>
-	`<form method=post action=/save data-ls-form=f><u>${beside}</u><div data-ls-whole>${label}<input name=a value=${value}></div></form>`;
+	`<form method=post action=/save data-ls-form=f data-ls-record=f.><u>${beside}</u><div data-ls-whole>${label}<input name=a value=${value}></div></form>`;
 
 /** Starts a widget that shows a copy of its field's value, as an editor does. */
 function startCopyingWidgets() {

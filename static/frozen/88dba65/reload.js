@@ -1,1 +1,0 @@
-function n(t,s,a){let e="lockstep:reloaded:"+t,o=()=>{s()?setTimeout(o,1e3):a()&&(sessionStorage.setItem(e,"1"),location.reload())};try{sessionStorage.getItem(e)||setTimeout(o,Math.random()*5e3)}catch{}}export{n as reloadFor};

@@ -1,1 +1,0 @@
-function c({url:o,data:n}){let t=Object.assign(document.createElement("form"),{method:"post",action:o.href,hidden:!0});for(let[a,e]of n)Node.prototype.appendChild.call(t,Object.assign(document.createElement("input"),{type:"hidden",name:a,value:e instanceof File?e.name:e}));HTMLFormElement.prototype.submit.call(document.body.appendChild(t))}export{c as postByBrowser};
