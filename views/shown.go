@@ -242,7 +242,7 @@ func (f frame) sent() *sentForm {
 
 func newSentForm(o *formOutcome) *sentForm {
 	s := &sentForm{formOutcome: o, names: form.NamesOf(o.Values), arrived: map[form.Mark]bool{}, entries: map[[2]string]bool{}}
-	s.shown, _ = form.ParseShown(o.Shown) // a form without Field and Rows has no record
+	s.shown = form.ParseShown(o.Shown) // a form without Field and Rows has no record
 	s.offsets = s.shown.Offsets()
 	refusedFile := fileMark(o.UnreadAfter)
 	for mark := range s.shown.Fields.All() {

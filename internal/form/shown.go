@@ -28,12 +28,12 @@ type Shown struct {
 	Times  map[int]Marks        `json:"times,omitempty"` // the TimeMark of each datetime-local, by its offset in seconds
 }
 
-// ParseShown reads a record. It returns false for a request without one.
-func ParseShown(text string) (s Shown, ok bool) {
+// ParseShown reads a record. It returns the zero value for a text that is none.
+func ParseShown(text string) (s Shown) {
 	if json.Unmarshal([]byte(text), &s) != nil {
-		return Shown{}, false
+		return Shown{}
 	}
-	return s, true
+	return s
 }
 
 // String returns the text that ParseShown reads.
@@ -132,7 +132,7 @@ func (s Shown) Offsets() map[Mark]int {
 // be another instant without.
 func (d *decoder) addOffsets(name string, texts []string) []string {
 	if d.offsets == nil {
-		shown, _ := ParseShown(d.shown)
+		shown := ParseShown(d.shown)
 		d.offsets = shown.Offsets()
 	}
 	texts = slices.Clone(texts)

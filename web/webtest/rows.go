@@ -59,7 +59,7 @@ func renameRows(shown, fresh *html.Node) rowNames {
 
 // shownIn returns a form's record of what it shows, which is empty if the form has none.
 func shownIn(n *html.Node) form.Shown {
-	shown, _ := form.ParseShown(hiddenValues(n)[form.FieldShown])
+	shown := form.ParseShown(hiddenValues(n)[form.FieldShown])
 	return shown
 }
 

@@ -91,7 +91,7 @@ func (f Form) Decode(values url.Values, o Options) (*Request, error) {
 		yielded: map[string]bool{},
 	}
 	values = maps.Clone(values)
-	q.shown, _ = form.ParseShown(values.Get(form.FieldShown))
+	q.shown = form.ParseShown(values.Get(form.FieldShown))
 	q.addSilentRows(values)
 	q.readValues(values)
 	q.readTokens(values)
