@@ -8,9 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/migrating"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/storecheck"
 )
 
 // Verdict is a check's result.
@@ -155,7 +153,11 @@ func (a Admin) checkDurability(r *Report) {
 
 // checkMigration names a migration of the application that is in progress, and the lock for which it waits. It adds no check if there is none.
 func (a Admin) checkMigration(ctx context.Context, r *Report) {
-	status, err := migrating.Find(ctx, a.rt.store)
+	sessions := a.rt.store.Traits().Sessions
+	if sessions == nil {
+		return
+	}
+	status, err := sessions.FindMigration(ctx)
 	switch {
 	case err != nil:
 		r.add("migration", Skip, "%v", err)
@@ -170,7 +172,7 @@ func (a Admin) checkMigration(ctx context.Context, r *Report) {
 // checkStore runs the checks of this kind of database. It leaves out those that find nothing, because that proves little: only a restore
 // proves a backup.
 func (a Admin) checkStore(ctx context.Context, r *Report, mayReadAllRows bool) {
-	for _, check := range storecheck.Of(a.rt.store) {
+	for _, check := range a.rt.store.Traits().Checks {
 		if check.ReadsAllRows && !mayReadAllRows {
 			continue
 		}
@@ -208,8 +210,8 @@ func (a Admin) checkDatabase(ctx context.Context, r *Report) bool {
 // checkTransactions names a transaction that makes busy actors slower.
 func (a Admin) checkTransactions(ctx context.Context, r *Report) {
 	who, open, err := "", time.Duration(0), error(nil)
-	if db, ok := a.rt.store.(store.Versioned); ok {
-		who, open, err = db.OldestTransaction(ctx)
+	if sessions := a.rt.store.Traits().Sessions; sessions != nil {
+		who, open, err = sessions.OldestTransaction(ctx)
 	}
 	switch {
 	case err != nil:

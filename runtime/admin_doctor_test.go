@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/migrating"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 )
@@ -104,6 +105,10 @@ func TestDoctorRemovesWhatAnotherLeft(t *testing.T) {
 
 // oldTransactionStore is a store whose server has an old open transaction.
 type oldTransactionStore struct{ store.Store }
+
+func (s oldTransactionStore) Traits() store.Traits { return store.Traits{Sessions: s} }
+
+func (oldTransactionStore) FindMigration(context.Context) (*migrating.Status, error) { return nil, nil }
 
 func (oldTransactionStore) OldestTransaction(context.Context) (string, time.Duration, error) {
 	return "pg_dump, pid 7, active", time.Hour, nil

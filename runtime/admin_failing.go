@@ -30,11 +30,7 @@ type failingGroup struct {
 
 // failingWork adds the work whose failed attempts the database records.
 func (s *survey) failingWork(ctx context.Context) error {
-	finder, ok := s.admin.rt.store.(store.FailureFinder)
-	if !ok {
-		return nil
-	}
-	found, err := finder.FindFailing(ctx, s.Status.Now, failingWindow)
+	found, err := s.admin.rt.store.FindFailing(ctx, s.Status.Now, failingWindow)
 	if err != nil {
 		return err
 	}

@@ -33,19 +33,17 @@ func (a Admin) countFailing(ctx context.Context, now time.Time, window int, repo
 		name := cmp.Or(f.Name, f.Type)
 		counts[name] = max(counts[name], f.Count, 1) // several processes can report the same failure
 	}
-	if finder, ok := a.rt.store.(store.FailureFinder); ok {
-		found, err := finder.FindFailing(ctx, now, window)
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range found {
-			switch {
-			case !keepsFailing(f, now):
-			case f.Kind == store.EffectWork:
-				counts[f.Name]++
-			default:
-				counts[f.Actor.Type+"."+f.Name]++
-			}
+	found, err := a.rt.store.FindFailing(ctx, now, window)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range found {
+		switch {
+		case !keepsFailing(f, now):
+		case f.Kind == store.EffectWork:
+			counts[f.Name]++
+		default:
+			counts[f.Actor.Type+"."+f.Name]++
 		}
 	}
 	if len(counts) == 0 {

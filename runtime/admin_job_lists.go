@@ -81,8 +81,6 @@ type ListedJob struct {
 //
 // The policy is asked about "list effect", or "list queue" for schedules. For Details and Search it is also asked about "inspect effect", and
 // about "inspect instance" with the id "job:NAME/".
-//
-// The error wraps errors.ErrUnsupported if the store is no store.JobStore. The same holds for RunJobs and CancelJobs.
 func (a Admin) ListJobs(ctx context.Context, s JobSelection) (JobList, error) {
 	resource := "effect"
 	if s.State == JobRepeats {

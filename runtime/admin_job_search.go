@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,12 +50,8 @@ func (a Admin) newJobSearch(sel JobSelection, defaultLimit int) (*jobSearch, err
 	if err := cmp.Or(sel.check(), badCursor, badLimit); err != nil {
 		return nil, err
 	}
-	jobs, ok := a.rt.store.(store.JobStore)
-	if !ok {
-		return nil, fmt.Errorf("list jobs: %w: %T does not implement store.JobStore", errors.ErrUnsupported, a.rt.store)
-	}
 	sel.Limit = limit
-	s := &jobSearch{JobSelection: sel, admin: a, store: jobs, typ: jobactor.Type(sel.Name), after: after}
+	s := &jobSearch{JobSelection: sel, admin: a, store: a.rt.store, typ: jobactor.Type(sel.Name), after: after}
 	if s.states = slices.Clone(jobStates); sel.State != "" {
 		s.states = []JobState{sel.State}
 	}

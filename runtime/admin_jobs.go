@@ -30,7 +30,7 @@ type Job struct {
 
 	EndedSchedules []JobSchedule `json:"ended_schedules,omitempty"` // each until seven days after the occurrence that followed its end
 
-	// Counts has each state but JobRepeats. It counts only this name, unless the queue is shared and the store is no store.JobStore.
+	// Counts has each state but JobRepeats. It counts only this name, also if the queue is shared.
 	Counts       map[JobState]JobCount `json:"counts"`
 	WaitingSince time.Time             `json:"waiting_since,omitzero"` // of the job that has waited longest, among those that were counted
 	Unknown      bool                  `json:"unknown,omitzero"`       // this program lacks the job, so Queue and Backlog are empty
@@ -64,7 +64,7 @@ func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 	for _, typ := range a.rt.program.JobTypes {
 		name := a.rt.program.Types[typ].Job.Name
 		q := queues[slices.IndexFunc(queues, func(q Queue) bool { return slices.Contains(q.Effects, name) })]
-		list = append(list, Job{Name: name, Type: typ, Queue: q.Name, Backlog: q.Backlog, Shared: len(q.Effects) > 1, Failed: q.FailedByName[name]})
+		list = append(list, Job{Name: name, Type: typ, Queue: q.Name, Backlog: q.Backlog, Shared: len(q.Effects) > 1})
 	}
 	for _, name := range unknown {
 		list = append(list, Job{Name: name, Type: jobactor.Type(name), Unknown: true})
@@ -85,13 +85,11 @@ func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 
 // unknownJobs returns the names that this program lacks, among the given ones and those of stored jobs.
 func (a Admin) unknownJobs(ctx context.Context, names []string) ([]string, error) {
-	if jobs, ok := a.rt.store.(store.JobStore); ok {
-		stored, err := jobs.JobNames(ctx, MaxAdminList)
-		if err != nil {
-			return nil, err
-		}
-		names = append(names, stored...)
+	stored, err := a.rt.store.JobNames(ctx, MaxAdminList)
+	if err != nil {
+		return nil, err
 	}
+	names = append(names, stored...)
 	slices.Sort(names)
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return a.rt.program.IsJob(jobactor.Type(name)) }), nil
 }
@@ -101,10 +99,6 @@ func (a Admin) countJobs(ctx context.Context, list []Job) error {
 	if len(list) == 0 {
 		return nil
 	}
-	jobs, ok := a.rt.store.(store.JobStore)
-	if !ok {
-		return a.countJobsByQueue(ctx, list)
-	}
 	now, err := a.rt.store.Now(ctx)
 	if err != nil {
 		return fmt.Errorf("count jobs: %w", err)
@@ -113,7 +107,7 @@ func (a Admin) countJobs(ctx context.Context, list []Job) error {
 	for _, job := range list {
 		names = append(names, job.Name)
 	}
-	counts, err := jobs.CountJobs(ctx, names, now, MaxCount)
+	counts, err := a.rt.store.CountJobs(ctx, names, now, MaxCount)
 	for i, name := range names {
 		list[i].Counts, list[i].WaitingSince = map[JobState]JobCount{}, counts[store.JobGroup{Name: name, State: store.JobWaiting}].Since
 		for _, state := range jobStates {
@@ -122,41 +116,4 @@ func (a Admin) countJobs(ctx context.Context, list []Job) error {
 		}
 	}
 	return err
-}
-
-// countJobsByQueue is countJobs for a store that is no store.JobStore.
-func (a Admin) countJobsByQueue(ctx context.Context, list []Job) error {
-	later, more, err := a.countDelayed(ctx)
-	if err != nil {
-		return fmt.Errorf("count delayed jobs: %w", err)
-	}
-	for i, job := range list {
-		b := job.Backlog
-		list[i].WaitingSince, list[i].Counts = b.WaitingSince, map[JobState]JobCount{
-			JobLater: {max(later[job.Type], 0), more}, JobWaiting: {b.Waiting, b.More}, JobRunning: {Count: b.InProgress},
-			JobRetrying: {b.Delayed, b.More}, JobGivenUp: {Count: job.Failed},
-		}
-	}
-	return nil
-}
-
-// countDelayed counts, by type, the actors whose next message is not due yet. more reports that counting has stopped at MaxCount.
-func (a Admin) countDelayed(ctx context.Context) (delayed map[string]int, more bool, err error) {
-	now, err := a.rt.store.Now(ctx)
-	if err != nil {
-		return nil, false, err
-	}
-	due, err := a.rt.store.WaitingByType(ctx, now, MaxCount)
-	if err != nil {
-		return nil, false, err
-	}
-	all, err := a.rt.store.WaitingByType(ctx, now.AddDate(10_000, 0, 0), MaxCount)
-	delayed, total := map[string]int{}, 0
-	for _, c := range all {
-		delayed[c.Type], total = c.Count, total+c.Count
-	}
-	for _, c := range due {
-		delayed[c.Type] -= c.Count
-	}
-	return delayed, total == MaxCount, err
 }

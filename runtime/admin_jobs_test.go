@@ -361,17 +361,6 @@ func TestJ9_SearchAndActionsObeyThePolicyAndHiddenFields(t *testing.T) {
 	})
 }
 
-func TestJobsAreOnlyCountedOnAStoreWithoutJobStore(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		m := defineMails()
-		rt := idle(t, struct{ store.Store }{openStore(t)}, m.config(nil))
-		m.enqueue(t, rt, "a", inAnHour)
-		jobOperator{t, rt.Admin()}.expectCounts("mail 1 0 0 0 0")
-		_, err := rt.Admin().CancelJobs(t.Context(), runtime.JobSelection{Name: "mail"})
-		expectIs(t, "cancel", err, errors.ErrUnsupported)
-	})
-}
-
 func TestJ9_KeyedJobsAreCancelledWhileNoWorkerRuns(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		m, db := defineMails(), openStore(t)
@@ -443,10 +432,7 @@ func TestJ9_RightToRetryEffectsStartsNothingEarly(t *testing.T) {
 }
 
 // noDestroy is a store that cannot destroy actors.
-type noDestroy struct {
-	store.Store
-	store.JobStore
-}
+type noDestroy struct{ store.Store }
 
 func (noDestroy) Destroy(context.Context, store.Key) (store.Destroyed, error) {
 	return store.Destroyed{}, errRefused
@@ -455,7 +441,7 @@ func (noDestroy) Destroy(context.Context, store.Key) (store.Destroyed, error) {
 func TestAuditLogCountsTheJobsOfACancelThatFailed(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		m, db := defineMails(), openStore(t)
-		o := stageMails(t, m, start(t, noDestroy{db, db.(store.JobStore)}, troubledMails(m, &record{})))
+		o := stageMails(t, m, start(t, noDestroy{db}, troubledMails(m, &record{})))
 		_, err := o.CancelJobs(t.Context(), runtime.JobSelection{Name: "mail"})
 		expectIs(t, "cancel", err, errRefused)
 		log, err := o.Audit(t.Context(), runtime.AuditSelection{Kind: runtime.AuditChange})

@@ -1,10 +1,6 @@
 package runtime
 
-import (
-	"context"
-
-	"github.com/lockstep-go/lockstep/internal/store"
-)
+import "context"
 
 // LogStatus describes the write-ahead log of SQLite. If the log keeps growing, a read transaction has stayed open. That read is in
 // this process if OldestReadSeconds is not zero, and otherwise on a connection outside the store.
@@ -15,10 +11,10 @@ type LogStatus struct {
 
 // log returns the status of the write-ahead log, or nil if the store does not report one.
 func (a Admin) log(ctx context.Context) (*LogStatus, error) {
-	logged, ok := a.rt.store.(store.Logged)
-	if !ok {
+	file := a.rt.store.Traits().File
+	if file == nil {
 		return nil, nil
 	}
-	l, err := logged.WriteAheadLog(ctx)
+	l, err := file.WriteAheadLog(ctx)
 	return &LogStatus{Bytes: l.Bytes, OldestReadSeconds: l.OldestReader.Seconds()}, err
 }

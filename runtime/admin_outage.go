@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/human"
-	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
@@ -28,7 +27,7 @@ func (a Admin) Outage(ctx context.Context) (*Problem, error) {
 	limited, cancel := context.WithTimeout(ctx, answerBound)
 	defer cancel()
 	probed := make(chan bool, 1)
-	go func() { probed <- standby.IsAwaited(limited, a.rt.store) }() // at once, because reading the clock can take all the time
+	go func() { probed <- a.rt.standby != nil && a.rt.standby.AwaitsStandby(limited) }() // at once, because reading the clock can take all the time
 	_, err := a.rt.store.Now(limited)
 	timedOut := limited.Err() != nil
 	awaitsStandby := <-probed

@@ -115,8 +115,8 @@ type Overview struct {
 // while that works.
 //
 // Work that is still retried is a problem if it is older than 30 s and still fails. After one failed attempt it is a warning at most. That covers
-// effects, also those that actors.RetryAfter postpones, messages, and the sends and reminders that a mailbox does not accept. The search needs a
-// store.FailureFinder, as the three drivers are. It reads 2,000 rows of each kind: the effects that are due last, and the other work that is due next.
+// effects, also those that actors.RetryAfter postpones, messages, and the sends and reminders that a mailbox does not accept. The search
+// reads 2,000 rows of each kind: the effects that are due last, and the other work that is due next.
 func (a Admin) Problems(ctx context.Context) ([]Problem, error) {
 	o, err := a.Overview(ctx)
 	return o.Problems, err

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
 )
 
@@ -34,8 +33,8 @@ func (a Admin) Shrink(ctx context.Context) (Shrunk, error) {
 }
 
 func (a Admin) shrink(ctx context.Context) (Shrunk, error) {
-	file, ok := a.rt.store.(store.Shrinker)
-	if !ok {
+	file := a.rt.store.Traits().File
+	if file == nil {
 		return Shrunk{}, fmt.Errorf("shrink: the %s server looks after its files itself", a.rt.store.Dialect())
 	}
 	size, err := file.Shrink(ctx, 0)

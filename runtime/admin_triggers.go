@@ -120,7 +120,7 @@ func (a Admin) checkTriggers(ctx context.Context, r *Report) {
 			tableNames(found.Outdated))
 	case len(superseded) > 0:
 		r.add("triggers", Warn, `writes to %s are slower than necessary, because outdated triggers are left: `+
-			`once no process of Lockstep 0.5 runs, and you expect no rollback, run "admin triggers --drop --unused"`, tableNames(superseded))
+			`run "admin triggers --drop --unused"`, tableNames(superseded))
 	default:
 		r.add("triggers", Pass, "every table of a live query has its triggers")
 	}

@@ -311,11 +311,10 @@ func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.Me
 // committed it has announced it, or the store has confirmed it.
 func (rt *Runtime) readMessage(ctx context.Context, caller *callers.Caller, id string) (store.Message, store.Outcome, error) {
 	m, _, outcome, err := rt.store.Message(ctx, id)
-	db, confirms := rt.store.(store.Confirmer)
-	if !confirms || err != nil || outcome == store.Missing || m.Status == store.Live || rt.callers.Announced(caller) == id {
+	if rt.standby == nil || err != nil || outcome == store.Missing || m.Status == store.Live || rt.callers.Announced(caller) == id {
 		return m, outcome, err
 	}
-	return db.ConfirmMessage(ctx, id)
+	return rt.standby.ConfirmMessage(ctx, id)
 }
 
 // runWithoutWorkers runs the actor up to the caller's message in a process where Run does not run.

@@ -24,7 +24,7 @@ type parallelStore struct {
 	now, most int
 }
 
-func (w *parallelStore) Flushes() int { return 3 }
+func (w *parallelStore) Traits() store.Traits { return store.Traits{Flushes: 3} }
 
 func (w *parallelStore) Flush(ctx context.Context, f *store.Flush) error {
 	w.mu.Lock()

@@ -77,14 +77,12 @@ func TestJ2_OtherWorkPassesJobsThatAreDueTogether(t *testing.T) {
 		store                dueWork
 		step                 runtime.EventName
 		jobs, names, workers int
-		mostAhead            int // negative if the store is no store.JobStore
+		mostAhead            int
 	}{
-		"one worker":               {dueAsMessages, turn, 20, 1, 1, 3},
-		"three names":              {dueAsMessages, turn, 30, 3, 1, 8},
-		"reminders":                {dueAsReminders, reminder, 150, 1, 0, 101},
-		"sends":                    {dueAsSends, send, 250, 1, 0, 201},
-		"reminders, wrapped store": {dueAsReminders, reminder, 110, 1, 0, -1},
-		"sends, wrapped store":     {dueAsSends, send, 210, 1, 0, -1},
+		"one worker":  {dueAsMessages, turn, 20, 1, 1, 3},
+		"three names": {dueAsMessages, turn, 30, 3, 1, 8},
+		"reminders":   {dueAsReminders, reminder, 150, 1, 0, 101},
+		"sends":       {dueAsSends, send, 250, 1, 0, 201},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inTimeOn(t, inSQLite, func(t *testing.T) {
@@ -111,14 +109,11 @@ func TestJ2_OtherWorkPassesJobsThatAreDueTogether(t *testing.T) {
 				pass(time.Second)
 				c.store(t, db, []store.Message{messageToNewActor("pad", "write"), messageToNewActor("job:mail", "run")})
 				pass(time.Second)
-				if c.mostAhead < 0 {
-					db = struct{ store.Store }{db}
-				}
 				start(t, db, cfg)
 				eventually(t, "all jobs are done", func() bool { return len(done.all()) == c.jobs && len(m.sent.all()) == 1 })
 				settle()
 				for _, typ := range []string{"pad", "job:mail"} {
-					if ahead := slices.Index(steps.all(), typ); ahead < 0 || c.mostAhead >= 0 && ahead > c.mostAhead {
+					if ahead := slices.Index(steps.all(), typ); ahead < 0 || ahead > c.mostAhead {
 						t.Errorf("%s has waited for %d others, want at most %d", typ, ahead, c.mostAhead)
 					}
 				}

@@ -52,9 +52,9 @@ func (m *moved) DropTriggers(ctx context.Context, keep []store.Table) error {
 }
 
 func (m *moved) Fingerprint(t store.Table, key string) string {
-	return m.at().(store.ExactKeys).Fingerprint(t, key)
+	return m.at().Fingerprint(t, key)
 }
 
 func (m *moved) ChangedKeys(ctx context.Context, since map[string]store.KeyChanges) (map[string]store.KeyChanges, error) {
-	return m.at().(store.ExactKeys).ChangedKeys(ctx, since)
+	return m.at().ChangedKeys(ctx, since)
 }

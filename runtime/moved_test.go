@@ -3,6 +3,7 @@ package runtime_test
 import (
 	"context"
 	"encoding/json"
+	"reflect"
 	"sync"
 	"testing"
 	"time"
@@ -91,6 +92,27 @@ func (m *moved) Stats() store.Stats { return m.db.Stats() }
 func (m *moved) Close() error       { return m.db.Close() }
 
 func (m *moved) Warnings() []error { return m.db.Warnings() }
+
+// Traits hides those of the server. A listener that waits for the network would stop the bubble's clock.
+func (*moved) Traits() store.Traits { return store.Traits{} }
+
+func (m *moved) TxTypes() []reflect.Type { return m.db.TxTypes() }
+
+func (m *moved) WriteRows(ctx context.Context, w store.RowsWrite) (store.Written, error) {
+	return m.at().WriteRows(ctx, w)
+}
+
+func (m *moved) ForgetWrites(ctx context.Context, limit int) (int, error) {
+	return m.at().ForgetWrites(ctx, limit)
+}
+
+func (m *moved) FindKey(ctx context.Context, actor store.Key, key string) (string, bool, error) {
+	return m.at().FindKey(ctx, actor, key)
+}
+
+func (m *moved) FindFailing(ctx context.Context, now time.Time, window int) ([]store.Failing, error) {
+	return m.at().FindFailing(ctx, now, window)
+}
 
 func (m *moved) Now(ctx context.Context) (time.Time, error)          { return m.at().Now(ctx) }
 func (m *moved) Changes(ctx context.Context) (int64, error)          { return m.at().Changes(ctx) }
@@ -403,37 +425,37 @@ func (m *moved) Reminders(ctx context.Context, p store.ReminderPage) ([]store.Sc
 }
 
 func (m *moved) ForgetReports(ctx context.Context, messages []store.Handled) ([]store.Handled, error) {
-	return m.at().(store.ReportForgetter).ForgetReports(ctx, messages)
+	return m.at().ForgetReports(ctx, messages)
 }
 
 func (m *moved) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
-	return m.at().(store.JobStore).DeliverExcept(ctx, types, limit, mailboxCap, backoff)
+	return m.at().DeliverExcept(ctx, types, limit, mailboxCap, backoff)
 }
 
 func (m *moved) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
-	return m.at().(store.JobStore).FireRemindersExcept(ctx, types, limit, mailboxCap, maxAttempts, backoff)
+	return m.at().FireRemindersExcept(ctx, types, limit, mailboxCap, maxAttempts, backoff)
 }
 
 func (m *moved) JobNames(ctx context.Context, limit int) ([]string, error) {
-	return m.at().(store.JobStore).JobNames(ctx, limit)
+	return m.at().JobNames(ctx, limit)
 }
 
 func (m *moved) CountJobs(ctx context.Context, names []string, now time.Time, limit int) (map[store.JobGroup]store.JobCount, error) {
-	return m.at().(store.JobStore).CountJobs(ctx, names, now, limit)
+	return m.at().CountJobs(ctx, names, now, limit)
 }
 
 func (m *moved) FindJobs(ctx context.Context, p store.JobPage) ([]store.Position, error) {
-	return m.at().(store.JobStore).FindJobs(ctx, p)
+	return m.at().FindJobs(ctx, p)
 }
 
 func (m *moved) ReadJobs(ctx context.Context, ids []string, now time.Time) ([]store.Job, error) {
-	return m.at().(store.JobStore).ReadJobs(ctx, ids, now)
+	return m.at().ReadJobs(ctx, ids, now)
 }
 
 func (m *moved) HurryEffects(ctx context.Context, ids []string, now time.Time) (int, error) {
-	return m.at().(store.JobStore).HurryEffects(ctx, ids, now)
+	return m.at().HurryEffects(ctx, ids, now)
 }
 
 func (m *moved) DeleteEffects(ctx context.Context, ids []string) (int, error) {
-	return m.at().(store.JobStore).DeleteEffects(ctx, ids)
+	return m.at().DeleteEffects(ctx, ids)
 }

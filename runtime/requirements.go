@@ -3,8 +3,6 @@ package runtime
 import (
 	"errors"
 	"fmt"
-
-	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 // NotAlone is the error of Open if this process and another live one exclude each other, because one of them has Config.SingleOwner.
@@ -48,18 +46,17 @@ func (e *SmallPool) Error() string {
 
 // checkLimits returns an error for each limit of the Config that is above that of the database.
 func (rt *Runtime) checkLimits() error {
-	db, ok := rt.store.(store.Bounded)
-	if !ok {
+	db := rt.store.Traits()
+	if db.DocumentBytes == 0 {
 		return nil
 	}
 	var problems []error
-	largest, setting := db.Largest()
 	for _, limit := range []struct {
 		field string
 		bytes int
 	}{{"PayloadBytes", rt.cfg.PayloadBytes}, {"ResultBytes", rt.cfg.ResultBytes}, {"StateBytes", rt.cfg.StateBytes}} {
-		if limit.bytes > largest {
-			problems = append(problems, &DocumentLimit{limit.field, limit.bytes, largest, setting})
+		if limit.bytes > db.DocumentBytes {
+			problems = append(problems, &DocumentLimit{limit.field, limit.bytes, db.DocumentBytes, db.DocumentSetting})
 		}
 	}
 	return errors.Join(problems...)
@@ -67,12 +64,11 @@ func (rt *Runtime) checkLimits() error {
 
 // smallPool returns a warning about the pool that the store uses, or nil.
 func (rt *Runtime) smallPool() *SmallPool {
-	db, ok := rt.store.(store.Sharing)
-	if !ok || len(rt.cfg.Types) == 0 { // a program with nothing but live queries runs no turns
+	if len(rt.cfg.Types) == 0 { // a program with nothing but live queries runs no turns
 		return nil
 	}
 	handlers := rt.cfg.Workers + rt.cfg.EffectWorkers*len(rt.program.EffectNames)
-	if n := db.SharedPool(); n > 0 && n <= handlers {
+	if n := rt.store.Traits().SharedPool; n > 0 && n <= handlers {
 		return &SmallPool{n, handlers}
 	}
 	return nil

@@ -91,11 +91,10 @@ func (rt *Runtime) latestRun(ctx context.Context, a actors.Address, workflow str
 // confirmRun reads a run that has ended again, so that a failover cannot lose its end (G35). If the store does not confirm it, the run counts
 // as unfinished, and the caller waits until its deadline.
 func (rt *Runtime) confirmRun(ctx context.Context, a actors.Address, ended store.Run) (store.Run, store.Outcome) {
-	db, confirms := rt.store.(store.Confirmer)
-	if !confirms {
+	if rt.standby == nil {
 		return ended, store.Done
 	}
-	run, outcome, err := db.ConfirmRun(ctx, a)
+	run, outcome, err := rt.standby.ConfirmRun(ctx, a)
 	if err != nil {
 		ended.Status = actors.RunUnfinished
 		return ended, store.Done

@@ -41,6 +41,7 @@ type Runtime struct {
 	snapshots snapshots.Reader
 
 	// The engine: see wire.
+	standby     store.Standby // nil if the database cannot have one
 	emit        *telemetry.Emitter
 	callers     *callers.List
 	tasks       *tasks.Scheduler

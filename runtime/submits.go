@@ -3,7 +3,6 @@ package runtime
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
@@ -14,19 +13,14 @@ import (
 // This file has what web.Action needs of a runtime, beyond actors.Client.
 
 // FindKey reports whether the actor of a call has a message with the call's idempotency key, and whether that message has the same
-// operation and arguments. It stores nothing and asks no policy. The error wraps errors.ErrUnsupported if the store is no store.KeyFinder.
-// Applications use web.Action.
+// operation and arguments. It stores nothing and asks no policy. Applications use web.Action.
 func (rt *Runtime) FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual bool, err error) {
-	finder, ok := rt.store.(store.KeyFinder)
-	if !ok {
-		return false, false, fmt.Errorf("the store %T does not implement store.KeyFinder: %w", rt.store, errors.ErrUnsupported)
-	}
 	if err := rt.check(ctx, true); err != nil {
 		return false, false, err
 	}
 	ctx, cancel := rt.withDeadline(ctx)
 	defer cancel()
-	stored, isUsed, err := finder.FindKey(ctx, store.Key{Type: c.Type, ID: c.ID}, c.IdempotencyKey)
+	stored, isUsed, err := rt.store.FindKey(ctx, store.Key{Type: c.Type, ID: c.ID}, c.IdempotencyKey)
 	if !isUsed {
 		return false, false, err
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/backoff"
@@ -26,7 +25,8 @@ func (rt *Runtime) wire() {
 	cfg, db, process, defined := &rt.cfg, rt.store, rt.id, rt.program
 	emit := cfg.newEmitter()
 	wait := backoff.New(cfg.Backoff, cfg.Logger)
-	rt.emit = emit
+	traits := db.Traits()
+	rt.emit, rt.standby = emit, traits.Standby
 	rt.callers = callers.NewList()
 	rt.tasks = tasks.New(db, rt.callers, emit, tasks.Config{
 		Poll: cfg.Poll, PollIdle: cfg.PollIdle, SingleOwner: cfg.SingleOwner, Types: defined.RunnableNames, Effects: defined.EffectNames, Queues: len(defined.Queues) > 0,
@@ -34,7 +34,7 @@ func (rt *Runtime) wire() {
 	rt.writer = groupcommit.New(db, rt.tasks, emit, cfg.Lease)
 	hints := cfg.Bus
 	if hints == nil && !cfg.SingleOwner {
-		hints, _ = db.(bus.Bus)
+		hints = traits.Bus
 	}
 	rt.notify = &notify.Notifier{
 		Process: process, Bus: hints, Program: defined, Callers: rt.callers, Tasks: rt.tasks, Emit: emit,

@@ -23,36 +23,20 @@ const keepForever = 200 * 365 * 24 * time.Hour
 
 // CheckTx returns an error that names the fix if WriteRows cannot give a transaction to a function that takes this type.
 func (rt *Runtime) CheckTx(tx reflect.Type) error {
-	db, err := rt.rowWriter()
-	if err != nil {
-		return err
-	}
-	if types := db.TxTypes(); !slices.ContainsFunc(types, func(t reflect.Type) bool { return t.AssignableTo(tx) }) {
+	if types := rt.store.TxTypes(); !slices.ContainsFunc(types, func(t reflect.Type) bool { return t.AssignableTo(tx) }) {
 		return fmt.Errorf("its function takes a %v, which %s does not provide: take one of %v, or an interface that it implements", tx, rt.store.Dialect(), types)
 	}
 	return nil
 }
 
-func (rt *Runtime) rowWriter() (store.RowWriter, error) {
-	db, ok := rt.store.(store.RowWriter)
-	if !ok {
-		return nil, fmt.Errorf("the store %T does not implement store.RowWriter: if it wraps a driver, forward those methods", rt.store)
-	}
-	return db, nil
-}
-
-// WriteRows changes the application's tables at most once for a key, as store.RowWriter describes. No policy is asked. Applications use
+// WriteRows changes the application's tables at most once for a key, as store.RowsWrite describes. No policy is asked. For a request, use
 // web.Write.
 //
 // The key is kept for Config.MessageRetention, whatever w.Keep is. Without a key, the write is always performed. The result may have
 // Config.ResultBytes. After the commit, messages of TellTx are announced, and live queries are brought up to date: those of other
 // processes after a hint. If the answer to the commit was lost, the error wraps actors.ErrOutcomeUnknown.
 func (rt *Runtime) WriteRows(ctx context.Context, w store.RowsWrite) (store.Written, error) {
-	db, err := rt.rowWriter()
-	if err == nil {
-		err = rt.check(ctx, false)
-	}
-	if err != nil {
+	if err := rt.check(ctx, false); err != nil {
 		return store.Written{}, err
 	}
 	if w.Keep = rt.cfg.MessageRetention; w.Keep < 0 {
@@ -70,7 +54,7 @@ func (rt *Runtime) WriteRows(ctx context.Context, w store.RowsWrite) (store.Writ
 		return result, err
 	}
 	sent := &sentInWrite{}
-	written, err := db.WriteRows(context.WithValue(ctx, sentInWriteKey{}, sent), w)
+	written, err := rt.store.WriteRows(context.WithValue(ctx, sentInWriteKey{}, sent), w)
 	if errors.Is(err, store.ErrUnclear) {
 		err = fmt.Errorf("%w: %w", actors.ErrOutcomeUnknown, err)
 	} else if err != nil {

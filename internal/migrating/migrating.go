@@ -1,17 +1,15 @@
-// Package migrating lets the process that runs sqldb.Migrate describe its migration to other processes. It needs no table, and the store
-// needs no exported method for it.
+// Package migrating lets the process that runs sqldb.Migrate describe its migration to other processes. It needs no table.
 //
 // On PostgreSQL, the session that holds the migration lock sends its Status as a comment, which others read in pg_stat_activity. That
 // works behind PgBouncer, and the status ends with the lock.
 package migrating
 
 import (
-	"context"
 	"encoding/json"
 	"strings"
 )
 
-// Lock is the id of the advisory lock on PostgreSQL. It must not change, because applications of earlier starters have a copy of it.
+// Lock is the id of the advisory lock on PostgreSQL. It must not change, because other builds on the same database take it too.
 const Lock int64 = 7_461_820_395
 
 const commentPrefix = "-- lockstep migration "
@@ -51,26 +49,4 @@ func (s Status) String() string {
 		return subject + " waits for " + s.Blocker
 	}
 	return subject + " is running"
-}
-
-// Probe is embedded in a store, under a name that is not exported.
-type Probe struct {
-	ask func(context.Context) (*Status, error)
-}
-
-// Prober is a store that embeds a Probe.
-type Prober interface{ migratingProbe() Probe }
-
-// NewProbe returns a probe that calls ask. That function returns nil if no process migrates.
-func NewProbe(ask func(context.Context) (*Status, error)) Probe { return Probe{ask} }
-
-func (p Probe) migratingProbe() Probe { return p }
-
-// Find returns the migration in progress. It returns nil if there is none, or if the store has no probe.
-func Find(ctx context.Context, store any) (*Status, error) {
-	s, ok := store.(Prober)
-	if !ok {
-		return nil, nil
-	}
-	return s.migratingProbe().ask(ctx)
 }

@@ -2,8 +2,8 @@ package store
 
 import "context"
 
-// ExactKeys is implemented by a store that supports Table.Exact. Many keys share each counter of such a table, and the store reports
-// which of them a counter has counted. Without it, the runtime reads the results of all keys that share a changed counter.
+// ExactKeys is the part of Tables for Table.Exact. Many keys share each counter of such a table, and the store reports which of them a
+// counter has counted.
 type ExactKeys interface {
 	// Fingerprint returns the text by which the last counter of CountersOf reports a key. It returns "" if the key may equal any other.
 	// It executes no statement.

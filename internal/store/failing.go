@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// FailureFinder is a Store that finds work whose last attempt has failed, and that will be tried again.
+// FailureFinder is the part of a Store that finds work whose last attempt has failed, and that will be tried again.
 type FailureFinder interface {
 	// FindFailing returns such work in any order. No index lists failing work, so it reads up to window rows of each kind. It reads the
 	// rows that are most likely to be failing: effects that are due last, the other kinds that are due next after now, and what is in progress.

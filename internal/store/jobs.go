@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// JobStore is a Store with the methods that only jobs need. Jobs also run on a Store that lacks them.
+// JobStore is the part of a Store that only jobs need.
 type JobStore interface {
 	// DeliverExcept is Deliver for the sends whose targets have none of these actor types, so that they can pass a backlog of jobs (J2).
 	// It may read the due sends that it leaves out, but does not lock them.

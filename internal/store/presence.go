@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"slices"
 	"time"
 )
 
@@ -32,21 +31,12 @@ type PresenceWrite struct {
 }
 
 // PresenceTopic is what a live query follows to learn of writes at a place.
-var PresenceTopic = Table{Name: "topic:presence", Key: "place"}
-
-// Counters returns the change counters of the places that w changes, sorted and each once.
-func (w PresenceWrite) Counters(t Tables) (names []string) {
-	for _, row := range slices.Concat(w.Set, w.Remove) {
-		names = append(names, t.CountersOf(PresenceTopic, row.Place)[1:]...) // the first one is that of the whole topic
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
-}
+var PresenceTopic = Table{Name: "topic:presence", Key: "place", Exact: true}
 
 // Presence stores who is at which place. Each process writes its rows under one lease. When the lease expires, its rows become invisible
 // without a write.
 type Presence interface {
-	// WritePresence renews a lease, writes its rows, and counts a change of their places (PresenceWrite.Counters). If the lease has
+	// WritePresence renews a lease, writes its rows, and counts a change of their places in PresenceTopic. If the lease has
 	// expired, it writes nothing and returns false: the caller begins another lease and writes all of its rows again.
 	WritePresence(ctx context.Context, w PresenceWrite) (held bool, err error)
 	// ReadPresence reads up to limit rows of a place whose leases hold, ordered by the bytes of person and lease. A person has one row for

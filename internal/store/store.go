@@ -1,8 +1,9 @@
-// Package store defines the interface between the runtime and a database. Its main methods take batches of items, and each item
-// gets its own outcome. Applications only use the driver packages to open a store.
+// Package store defines the interface between the runtime and a database: [Store], which the three drivers below runtime/store implement.
+// Its main methods take batches of items, and each item gets its own outcome. Package runtime/store has aliases of the few names that
+// applications write.
 //
-// Like the rest of the API, [Store] stays compatible from release 0.2 on. A later release adds methods in separate interfaces, such as
-// [KeyFinder] and [Confirmer]. A wrapper of a driver should forward them.
+// Every driver has every method, and what only some databases have is in [Traits]. No code asks a Store for its dynamic type, so a wrapper
+// that embeds one loses nothing.
 //
 // # Vocabulary
 //
@@ -409,7 +410,14 @@ type Store interface {
 	Letters
 	Backlogs
 	Tables
+	RowWriter
+	JobStore
+	KeyFinder
+	FailureFinder
+	ReportForgetter
 
+	// Traits returns what only this kind of database has. It executes no statement.
+	Traits() Traits
 	// Dialect names the driver: "sqlite", "postgres", "mysql".
 	Dialect() string
 	// Now reads the database's clock.
@@ -468,7 +476,7 @@ type Store interface {
 	// effects become Withdrawn. It returns the id of the run; Missing if there is none.
 	Terminate(ctx context.Context, k Key) (run string, o Outcome, err error)
 
-	// RetryRun makes a message due now that blocks the actor's run and waits for another attempt; Missing if there is none. A JobStore does
+	// RetryRun makes a message due now that blocks the actor's run and waits for another attempt; Missing if there is none. It does
 	// the same for the first message of a job's actor, if that is not due yet.
 	RetryRun(ctx context.Context, k Key) (Outcome, error)
 

@@ -16,6 +16,8 @@ import (
 // Triggers add a random positive step to a named counter, in the transaction that changes the rows. A counter only grows, so two
 // snapshots with the same sum of a table's counters contain the same rows (Q2, Q3).
 type Tables interface {
+	ExactKeys
+
 	// CountersOf returns the names of the counters whose sum follows a table. If the table has a Key, the sum follows the rows with
 	// that key value (an integer, a text or a UUID, as text), and those of the other keys that share its counter. It executes no statement.
 	CountersOf(t Table, key string) []string
@@ -53,8 +55,8 @@ type Table struct {
 	Name string
 	// Key is the column by whose value changes are counted, or empty.
 	Key string
-	// Exact selects the triggers and counters that report which keys have changed. It needs a Key, and a store with ExactKeys. The runtime
-	// sets it whenever it can. Without it, the keys are spread over 256 counters, as in release 0.5.
+	// Exact selects the triggers and counters that report which keys have changed. It needs a Key. The runtime sets it itself.
+	// Without it, the keys are spread over 256 counters, as by the triggers that release 0.5 has installed.
 	Exact bool
 }
 

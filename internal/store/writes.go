@@ -10,7 +10,8 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// RowWriter is a Store that commits changes to the application's own tables together with a key, so that they are made only once (S1).
+// RowWriter is the part of a Store that commits changes to the application's own tables together with a key, so that they are made
+// only once (S1).
 type RowWriter interface {
 	// WriteRows calls w.Write in a transaction, and commits it with the key and the result. If the key is stored, it returns what is
 	// stored and does not call w.Write. If another transaction is about to store the key, it waits for that.

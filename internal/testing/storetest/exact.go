@@ -24,12 +24,8 @@ type keyWatch struct {
 // watch installs the triggers of a table, and begins to follow keys.
 func (s *Schema) watch(t store.Table, keys ...string) *keyWatch {
 	s.Helper()
-	exact, ok := s.Store.(store.ExactKeys)
-	if !ok {
-		s.Skip("the store has no ExactKeys")
-	}
 	s.Install(t)
-	w := &keyWatch{Schema: s, ExactKeys: exact, table: t, keys: keys, last: map[string]store.KeyChanges{}}
+	w := &keyWatch{Schema: s, ExactKeys: s.Store, table: t, keys: keys, last: map[string]store.KeyChanges{}}
 	for _, key := range keys {
 		for _, name := range s.Store.CountersOf(t, key) {
 			w.last[name] = store.KeyChanges{}
@@ -246,9 +242,7 @@ var exactTests = []tableTest{
 		s.Missing(1, t)
 	}},
 	{"Q20/presence_reports_only_the_changed_places", func(s *Schema) {
-		topic := store.PresenceTopic
-		topic.Exact = true
-		w := s.watch(topic, append(numbers(100), "Zoë", "zoë")...)
+		w := s.watch(store.PresenceTopic, append(numbers(100), "Zoë", "zoë")...)
 		ada := []store.Present{{Place: "7", Person: "ada"}, {Place: "7", Person: "bob"}, {Place: "zoë", Person: "ada"}}
 		lease := newID()
 		for _, write := range []store.PresenceWrite{{Lease: lease, Begin: true, For: time.Hour, Set: ada}, {Lease: lease, Remove: ada}} {

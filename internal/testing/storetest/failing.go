@@ -13,11 +13,7 @@ import (
 // failing describes what FindFailing returns, in a line each.
 func (w *world) failing(window int) string {
 	w.Helper()
-	finder, ok := w.Store.(store.FailureFinder)
-	if !ok {
-		w.Skip("the store is no FailureFinder")
-	}
-	found, err := finder.FindFailing(w.ctx(), w.now(), window)
+	found, err := w.FindFailing(w.ctx(), w.now(), window)
 	w.must(err)
 	var lines []string
 	for _, f := range found {

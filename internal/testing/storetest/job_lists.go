@@ -75,7 +75,7 @@ func (w *world) jobActors(state store.JobState) string {
 	page := store.JobPage{JobGroup: store.JobGroup{Name: "mail", State: state}, Now: w.now(), Limit: 1}
 	var ids []string
 	for range 10 {
-		positions, err := w.jobStore().FindJobs(w.ctx(), page)
+		positions, err := w.FindJobs(w.ctx(), page)
 		w.must(err)
 		if len(positions) == 0 {
 			break
@@ -92,7 +92,7 @@ func (w *world) jobActors(state store.JobState) string {
 
 func (w *world) readJob(id string) store.Job {
 	w.Helper()
-	jobs, err := w.jobStore().ReadJobs(w.ctx(), []string{id, newID()}, w.now())
+	jobs, err := w.ReadJobs(w.ctx(), []string{id, newID()}, w.now())
 	if w.must(err); len(jobs) != 1 {
 		w.Fatalf("read job %s: got %+v", id, jobs)
 	}
@@ -102,7 +102,7 @@ func (w *world) readJob(id string) store.Job {
 // jobCounts returns the counts of the job "mail" in the order of jobStates.
 func (w *world) jobCounts(limit int) string {
 	w.Helper()
-	counts, err := w.jobStore().CountJobs(w.ctx(), []string{"mail"}, w.now(), limit)
+	counts, err := w.CountJobs(w.ctx(), []string{"mail"}, w.now(), limit)
 	w.must(err)
 	var texts []string
 	for _, state := range jobStates {
@@ -124,7 +124,7 @@ var jobListTests = []test{
 		retrying := w.readJob(w.stageJobs()[1])
 		got := fmt.Sprintf("%s %d/%d %s: %s", retrying.Arguments, retrying.Tries, retrying.MaxAttempts, retrying.ErrorKind, retrying.ErrorText)
 		want(w, "details", got, `"in" 1/2 down: no route`)
-		names, err := w.jobStore().JobNames(w.ctx(), 10)
+		names, err := w.JobNames(w.ctx(), 10)
 		w.must(err)
 		want(w, "names", strings.Join(names, " "), "index mail mail_all")
 
@@ -154,7 +154,7 @@ var jobListTests = []test{
 		want(w, "counts that have stopped", w.jobCounts(6), "5 4+ 1 1 1")
 	}},
 	{"J9/only_jobs_that_wait_for_a_time_are_made_due", func(w *world) {
-		n, err := w.jobStore().HurryEffects(w.ctx(), w.stageJobs(), w.now())
+		n, err := w.HurryEffects(w.ctx(), w.stageJobs(), w.now())
 		w.must(err)
 		want(w, "hurried effects", n, 1)
 		for actor, expected := range map[string]store.Outcome{"delayed1": store.Done, "message": store.Missing, "list": store.Missing, "none": store.Missing} {
@@ -166,7 +166,7 @@ var jobListTests = []test{
 	}},
 	{"J9/deleted_effect_does_not_come_back_when_its_attempt_fails", func(w *world) {
 		ids := w.stageJobs()
-		n, err := w.jobStore().DeleteEffects(w.ctx(), append(ids, ids[0], newID()))
+		n, err := w.DeleteEffects(w.ctx(), append(ids, ids[0], newID()))
 		w.must(err)
 		want(w, "deleted", n, 3)
 		end := &store.EffectOutcome{ID: ids[0], Owner: "p", Attempt: 1, Again: true, Retry: time.Hour}

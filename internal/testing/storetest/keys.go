@@ -1,15 +1,9 @@
 package storetest
 
-import "github.com/lockstep-go/lockstep/internal/store"
-
 // fingerprintOf returns the fingerprint that FindKey finds, or "unused".
 func (w *world) fingerprintOf(actor, idempotencyKey string) string {
 	w.Helper()
-	finder, ok := w.Store.(store.KeyFinder)
-	if !ok {
-		w.Skipf("%T does not implement store.KeyFinder", w.Store)
-	}
-	fingerprint, found, err := finder.FindKey(w.ctx(), key(actor), idempotencyKey)
+	fingerprint, found, err := w.FindKey(w.ctx(), key(actor), idempotencyKey)
 	w.must(err)
 	if !found {
 		return "unused"

@@ -10,16 +10,6 @@ import (
 	"github.com/lockstep-go/lockstep/internal/store"
 )
 
-// jobStore returns the store as a store.JobStore, which is optional.
-func (w *world) jobStore() store.JobStore {
-	w.Helper()
-	jobs, ok := w.Store.(store.JobStore)
-	if !ok {
-		w.Skipf("%T does not implement store.JobStore", w.Store)
-	}
-	return jobs
-}
-
 // backlogTypes are the actor types of a backlog in the order in which its rows are due.
 var backlogTypes = []string{"job:mail", "job:mail", "job:index", "job:index", "job:mail_all", typ}
 
@@ -61,7 +51,7 @@ var leftOutTests = []test{
 		}
 		w.advance(time.Hour)
 		for _, expected := range []string{"cart job:mail_all", ""} {
-			fired, err := w.jobStore().FireRemindersExcept(w.ctx(), []string{"job:mail", "job:index"}, 2, 100, 3, time.Second)
+			fired, err := w.FireRemindersExcept(w.ctx(), []string{"job:mail", "job:index"}, 2, 100, 3, time.Second)
 			w.must(err)
 			w.wantTypes("the others", fired, expected)
 		}
@@ -74,7 +64,7 @@ var leftOutTests = []test{
 		}
 		want(w, "commit", w.commit(c).Outcome, store.Done)
 		for _, expected := range []string{"cart job:mail_all", ""} {
-			moved, err := w.jobStore().DeliverExcept(w.ctx(), []string{"job:mail", "job:index"}, 2, 100, time.Second)
+			moved, err := w.DeliverExcept(w.ctx(), []string{"job:mail", "job:index"}, 2, 100, time.Second)
 			w.must(err)
 			w.wantTypes("the others", moved, expected)
 		}

@@ -124,11 +124,7 @@ func (w *world) reportProgress(effect, owner string, attempt int) *store.EffectO
 
 func (w *world) forgetReports(messages []store.Handled) {
 	w.Helper()
-	forgetter, ok := w.Store.(store.ReportForgetter)
-	if !ok {
-		w.Skipf("%T leaves reports to retention", w.Store)
-	}
-	left, err := forgetter.ForgetReports(w.ctx(), messages)
+	left, err := w.ForgetReports(w.ctx(), messages)
 	w.must(err)
 	want(w, "reports to try again", len(left), 0)
 }

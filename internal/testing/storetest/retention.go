@@ -411,7 +411,6 @@ func instancesListed(w *world) {
 }
 
 func expireInSets(w *world) {
-	w.jobStore() // other stores need not be this fast
 	const n = 60
 	turns := (&costing{world: w, n: n + 1}).busy("job")
 	w.flush(&store.Flush{Commits: commits(turns, nil)})

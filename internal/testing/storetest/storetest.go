@@ -67,7 +67,6 @@ func cases() []test {
 		presenceTests,
 		runTests,
 		queueTests,
-		forwarderTests,
 		dueTimeTests, leftOutTests,
 		writeTests, keyTests,
 		progressTests,

@@ -224,15 +224,10 @@ var triggerTests = []tableTest{
 }
 
 // BenchmarkTriggers reports what triggers cost writers. Each metric is the time with triggers divided by the time without, as the
-// median of rounds that alternate between equal tables. The table "keyed" has buckets, and "exact" has exact keys if the store
-// supports them.
+// median of rounds that alternate between equal tables. The table "keyed" has buckets, and "exact" has exact keys.
 func BenchmarkTriggers(b *testing.B, app Application) {
 	s := &Schema{b, app}
-	names := []string{"plain", "counted", "keyed"}
-	_, hasExactKeys := s.Store.(store.ExactKeys)
-	if hasExactKeys {
-		names = append(names, "exact")
-	}
+	names := []string{"plain", "counted", "keyed", "exact"}
 	for _, name := range names {
 		s.Create("TABLE "+name, "(id integer PRIMARY KEY, customer varchar(26), total bigint)")
 		const prefix, number = "'CUSTOMER0000000000000'", "10000 + (a.i * 250 + b.i) % 5000" // as long as the ids of the starter
@@ -240,10 +235,7 @@ func BenchmarkTriggers(b *testing.B, app Application) {
 		s.Exec("INSERT INTO " + name + ` WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 249)
 			SELECT a.i * 250 + b.i, ` + customer + `, 0 FROM n a, n b WHERE a.i < 200`)
 	}
-	s.Install(store.Table{Name: "counted"}, store.Table{Name: "keyed", Key: "customer"})
-	if hasExactKeys {
-		s.Install(store.Table{Name: "exact", Key: "customer", Exact: true})
-	}
+	s.Install(store.Table{Name: "counted"}, store.Table{Name: "keyed", Key: "customer"}, store.Table{Name: "exact", Key: "customer", Exact: true})
 	measure := func(workload string, run func(table string) error) {
 		b.Run(workload, func(b *testing.B) {
 			ratios := map[string][]float64{}
@@ -263,9 +255,8 @@ func BenchmarkTriggers(b *testing.B, app Application) {
 				slices.Sort(ratios[name])
 				b.ReportMetric(ratios[name][len(ratios[name])/2], name+"/plain")
 			}
-			if list := slices.Sorted(slices.Values(ratios["exact/keyed"])); hasExactKeys {
-				b.ReportMetric(list[len(list)/2], "exact/keyed")
-			}
+			list := slices.Sorted(slices.Values(ratios["exact/keyed"]))
+			b.ReportMetric(list[len(list)/2], "exact/keyed")
 		})
 	}
 	measure("shortest", func(table string) error { return s.updateRows(table, 200, 0) })

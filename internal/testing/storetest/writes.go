@@ -21,14 +21,7 @@ type writer struct {
 	db store.RowWriter
 }
 
-// writer returns the store as a store.RowWriter, or skips the test. Other stores than this module's drivers need not be one.
-func (w *world) writer() writer {
-	db, ok := w.Store.(store.RowWriter)
-	if !ok {
-		w.Skipf("%T does not implement store.RowWriter", w.Store)
-	}
-	return writer{w.ledger(), db}
-}
+func (w *world) writer() writer { return writer{w.ledger(), w.Store} }
 
 // rowsWrite returns a write that calls f and has a result.
 func rowsWrite(key, result string, f func(context.Context, actors.Tx) error) store.RowsWrite {
@@ -50,7 +43,7 @@ func (w writer) expectUnused(key string) {
 var writeTests = []test{
 	{"S1/a_key_is_written_once_and_keeps_its_result", func(world *world) {
 		w := world.writer()
-		other := w.second().(store.RowWriter)
+		other := w.second()
 		for i, result := range []string{`{"text":"Grüße ? ' \\ 😀"}`, `"` + strings.Repeat("ä", 100_000) + `"`} {
 			key := string(rune('a' + i))
 			first, err := w.db.WriteRows(w.ctx(), rowsWrite(key, result, w.writing(key)))
@@ -118,7 +111,7 @@ var writeTests = []test{
 	}},
 	{"S1/of_concurrent_repeats_one_writes_after_the_first_rolls_back", func(world *world) {
 		w := world.writer()
-		stores := []store.RowWriter{w.db, w.second().(store.RowWriter)}
+		stores := []store.RowWriter{w.db, w.second()}
 		const repeats = 3
 		var calls, repeated atomic.Int32
 		var running sync.WaitGroup

@@ -23,7 +23,7 @@ type mailboxes struct {
 	commits int
 }
 
-func (*mailboxes) Flushes() int { return 3 }
+func (*mailboxes) Traits() store.Traits { return store.Traits{Flushes: 3} }
 
 func (m *mailboxes) Flush(_ context.Context, f *store.Flush) error {
 	time.Sleep(time.Duration(len(f.Enqueues)) * 10 * time.Microsecond)

@@ -81,11 +81,7 @@ type deliveredBroadcast struct {
 
 // New returns a Writer. A flush that fails with a transient error is retried for at least the length of a lease.
 func New(db store.Store, tasks *tasks.Scheduler, emit *telemetry.Emitter, lease time.Duration) *Writer {
-	w := &Writer{db: db, tasks: tasks, emit: emit, lease: lease, maxFlushes: 1}
-	if p, ok := db.(store.Parallel); ok {
-		w.maxFlushes = max(1, p.Flushes())
-	}
-	return w
+	return &Writer{db: db, tasks: tasks, emit: emit, lease: lease, maxFlushes: max(1, db.Traits().Flushes)}
 }
 
 // Submit hands over items to be written by the next flush.

@@ -24,6 +24,8 @@ type database struct {
 	flushes []*store.Flush
 }
 
+func (*database) Traits() store.Traits { return store.Traits{} }
+
 func (d *database) Flush(_ context.Context, f *store.Flush) (err error) {
 	time.Sleep(10 * time.Millisecond)
 	d.mu.Lock()

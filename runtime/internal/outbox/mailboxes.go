@@ -77,10 +77,10 @@ func (m *Mailboxes) deliverSends(ctx context.Context) (more bool, err error) {
 	return more, err
 }
 
-// deliverExcept delivers one batch. A store that cannot leave out types delivers to all.
+// deliverExcept delivers one batch, and leaves out the targets of some types.
 func (m *Mailboxes) deliverExcept(ctx context.Context, types []string) ([]store.Message, error) {
-	if jobs, ok := m.Store.(store.JobStore); ok && len(types) > 0 {
-		return jobs.DeliverExcept(ctx, types, sendBatch, m.Limit, m.Backoff.After(1))
+	if len(types) > 0 {
+		return m.Store.DeliverExcept(ctx, types, sendBatch, m.Limit, m.Backoff.After(1))
 	}
 	return m.Store.Deliver(ctx, sendBatch, m.Limit, m.Backoff.After(1))
 }
@@ -135,10 +135,10 @@ func (m *Mailboxes) fireReminders(ctx context.Context) error {
 	return err
 }
 
-// fireExcept enqueues one batch of reminders. A store that cannot leave out types fires those of all.
+// fireExcept enqueues one batch of reminders, and leaves out those of some types.
 func (m *Mailboxes) fireExcept(ctx context.Context, types []string) ([]store.Message, error) {
-	if jobs, ok := m.Store.(store.JobStore); ok && len(types) > 0 {
-		return jobs.FireRemindersExcept(ctx, types, reminderBatch, m.Limit, m.Attempts, m.Backoff.After(1))
+	if len(types) > 0 {
+		return m.Store.FireRemindersExcept(ctx, types, reminderBatch, m.Limit, m.Attempts, m.Backoff.After(1))
 	}
 	return m.Store.FireReminders(ctx, reminderBatch, m.Limit, m.Attempts, m.Backoff.After(1))
 }

@@ -264,11 +264,10 @@ func (all *Streams) deleteHandled(ctx context.Context) error {
 	handled := all.handled
 	all.handled = nil
 	all.mu.Unlock()
-	db, ok := all.Store.(store.ReportForgetter)
-	if !ok || len(handled) == 0 {
+	if len(handled) == 0 {
 		return nil
 	}
-	left, err := db.ForgetReports(ctx, handled)
+	left, err := all.Store.ForgetReports(ctx, handled)
 	all.noteHandled(left...)
 	return err
 }

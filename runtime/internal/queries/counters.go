@@ -56,7 +56,7 @@ func (e *Engine) watchKey(like watch, key string) []*watch {
 	}
 	copies := slices.Repeat([]watch{like}, len(names)) // one object for the garbage collector
 	if table.Exact {
-		copies[exact].fingerprint = e.exact.Fingerprint(table, key)
+		copies[exact].fingerprint = e.cfg.Store.Fingerprint(table, key)
 	}
 	added := make([]*watch, len(names))
 	for i, name := range names {

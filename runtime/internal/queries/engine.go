@@ -48,7 +48,6 @@ type Engine struct {
 	Rates rates.Set // of the reads
 
 	cfg      Config
-	exact    store.ExactKeys // cfg.Store, or nil
 	ctx      context.Context // of reads: has no values, and ends with Close
 	cancel   context.CancelFunc
 	running  sync.WaitGroup
@@ -79,9 +78,8 @@ func New(cfg Config) *Engine {
 		cfg: cfg, triggers: newTriggers(), pollNow: make(chan struct{}, 1), recommended: map[string]bool{},
 		results: map[actors.Address]*result{}, counters: map[string]*counter{}, fresh: map[*result]struct{}{},
 	}
-	e.exact, _ = cfg.Store.(store.ExactKeys)
 	e.alarms = alarms.New(e.wakeUp)
-	e.identity = newIdentityTables(cfg, e.exact != nil)
+	e.identity = newIdentityTables(cfg)
 	e.ctx, e.cancel = context.WithCancel(context.Background())
 	e.queries.Store(&map[string]*Query{})
 	if len(e.Tables()) > 0 {
@@ -115,7 +113,7 @@ func (e *Engine) Add(g Group) error {
 		if other := all[def.Name]; other != nil && other.Definition != def {
 			problems = append(problems, fmt.Errorf("two live queries are named %q", def.Name))
 		}
-		all[def.Name] = newQuery(def, g, slots, e.exact != nil)
+		all[def.Name] = newQuery(def, g, slots)
 		problems = append(problems, all[def.Name].check())
 	}
 	if err := errors.Join(problems...); err != nil {

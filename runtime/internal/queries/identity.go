@@ -9,10 +9,10 @@ import (
 // identityTables are the tables of principals and of sessions. The name of one that is not followed is "".
 type identityTables [2]store.Table
 
-func newIdentityTables(cfg Config, exactKeys bool) identityTables {
+func newIdentityTables(cfg Config) identityTables {
 	tables := identityTables{cfg.Principals, cfg.Sessions}
 	for i := range tables {
-		tables[i].Exact = exactKeys
+		tables[i].Exact = true
 	}
 	return tables
 }

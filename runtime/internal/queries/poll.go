@@ -151,7 +151,7 @@ func (e *Engine) readCounters(p *round) error {
 	if len(since) == 0 {
 		return nil
 	}
-	changes, err := e.exact.ChangedKeys(ctx, since)
+	changes, err := e.cfg.Store.ChangedKeys(ctx, since)
 	for i, c := range p.counters {
 		if answer, ok := changes[c.counter.name]; ok {
 			p.counters[i].answer = answer

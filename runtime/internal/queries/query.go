@@ -39,14 +39,14 @@ type Query struct {
 	ruleCountedSince int // see rights.countedSince; guarded by Engine.mu
 }
 
-func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}, exactKeys bool) *Query {
+func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}) *Query {
 	q := &Query{
 		Definition: def, Policy: g.Policy, source: g.Source, groupSlots: groupSlots,
 		querySlots: make(chan struct{}, max(1, cap(groupSlots)*3/4)), backgroundSlots: slotQueue{free: max(1, cap(groupSlots)/2)},
 	}
 	for _, name := range def.LiveQuery.Tables {
 		key := def.LiveQuery.Keys[name].Column
-		q.tables = append(q.tables, store.Table{Name: name, Key: key, Exact: exactKeys && key != ""})
+		q.tables = append(q.tables, store.Table{Name: name, Key: key, Exact: key != ""})
 	}
 	return q
 }

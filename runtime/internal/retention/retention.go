@@ -117,8 +117,8 @@ func (r *Retention) pass(ctx context.Context) error {
 	if err == nil {
 		err = r.inBatches(ctx, func(limit int) (int, error) { return r.Store.ForgetJournal(ctx, limit) })
 	}
-	if writer, ok := r.Store.(store.RowWriter); ok && err == nil {
-		err = r.inBatches(ctx, func(limit int) (int, error) { return writer.ForgetWrites(ctx, limit) })
+	if err == nil {
+		err = r.inBatches(ctx, func(limit int) (int, error) { return r.Store.ForgetWrites(ctx, limit) })
 	}
 	r.Emit.RowsDeleted(ctx, telemetry.RetentionPruned, messages.Count, time.Since(began))
 	r.mu.Lock()

@@ -17,7 +17,7 @@ import (
 // names depend on its version.
 const semiSyncSwitches = "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%_enabled'"
 
-// ConfirmMessage implements store.Confirmer.
+// ConfirmMessage implements store.Standby.
 func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
 	found, err := read(ctx, s, "confirm message "+id, func(q *session) (foundMessage, error) {
 		found, err := q.message(id)
@@ -29,7 +29,7 @@ func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, s
 	return found.message, found.outcome, err
 }
 
-// ConfirmRun implements store.Confirmer.
+// ConfirmRun implements store.Standby.
 func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
 	type foundRun struct {
 		run     store.Run

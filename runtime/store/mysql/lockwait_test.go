@@ -36,7 +36,7 @@ func TestO18_WaitForALockIsReportedAsFarAsTheAccountSeesIt(t *testing.T) {
 	}
 
 	write := func(s store.Store, statement string) error {
-		_, err := s.(store.RowWriter).WriteRows(t.Context(), store.RowsWrite{Key: newID(), Write: func(ctx context.Context, tx any, _ actors.Tx) (json.RawMessage, error) {
+		_, err := s.WriteRows(t.Context(), store.RowsWrite{Key: newID(), Write: func(ctx context.Context, tx any, _ actors.Tx) (json.RawMessage, error) {
 			_, err := tx.(*sql.Tx).ExecContext(ctx, statement)
 			return json.RawMessage("1"), err
 		}})

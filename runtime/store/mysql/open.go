@@ -17,7 +17,6 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
@@ -101,7 +100,6 @@ func (c Config) complete() (Config, error) {
 // [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
 	recordsStore
-	probe
 
 	cfg   Config
 	db    *sql.DB
@@ -201,8 +199,7 @@ func newStore(cfg Config) (*Store, error) {
 	}
 	s := &Store{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, readingAge: maxReadingAge,
 		flushing: make(chan struct{}, 1)}
-	s.recordsStore = records.NewStore(recordsDB{s}, s)
-	s.probe = standby.NewProbe(s.awaitsStandby)
+	s.recordsStore = records.NewStore(recordsDB{s})
 	return s, nil
 }
 

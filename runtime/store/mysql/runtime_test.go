@@ -102,7 +102,7 @@ func TestWaitsAreBounded(t *testing.T) {
 // D08: limits of a runtime that the server's packets could not take are refused when it opens, each with both numbers.
 func TestD08_RuntimeLimitsAreComparedWithPackets(t *testing.T) {
 	s := fresh(t, here.utf8)
-	largest, setting := s.Largest()
+	largest, setting := s.Traits().DocumentBytes, s.Traits().DocumentSetting
 	cfg := runtime.Config{Types: []actors.AnyType{tallies}, Policy: actors.InsecureAllowAll(), PayloadBytes: largest, StateBytes: largest + 1}
 	_, err := runtime.Open(t.Context(), s, cfg)
 	limit, ok := errors.AsType[*runtime.DocumentLimit](err)

@@ -3,18 +3,13 @@ package mysql
 import (
 	"context"
 	"database/sql"
-
-	"github.com/lockstep-go/lockstep/internal/standby"
 )
-
-// probe is embedded in Store.
-type probe = standby.Probe
 
 var standbyWait = declare("StandbyWait")
 
-// awaitsStandby is the function of the store's probe. Waiting commits can hold all connections of the pool, so it opens another if none is
+// AwaitsStandby implements store.Standby. Waiting commits can hold all connections of the pool, so it opens another if none is
 // free. After New it cannot, and waits for the application's pool.
-func (s *Store) awaitsStandby(ctx context.Context) (waits bool) {
+func (s *Store) AwaitsStandby(ctx context.Context) (waits bool) {
 	if s.closed.Load() {
 		return false
 	}

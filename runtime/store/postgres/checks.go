@@ -3,19 +3,7 @@ package postgres
 import (
 	"context"
 	"fmt"
-
-	"github.com/lockstep-go/lockstep/internal/storecheck"
 )
-
-// checkProbe is embedded in Store.
-type checkProbe = storecheck.Probe
-
-func (s *Store) newCheckProbe() checkProbe {
-	return storecheck.NewProbe(
-		storecheck.Check{Name: "backups", Find: s.restoreProblems},
-		storecheck.Check{Name: "indexes", Find: s.indexProblems},
-	)
-}
 
 // invalidIndexes leaves out the tables on which an index is being built, because that is invalid until it is complete. It finds them by their
 // locks, since the server shows only the pid of another role's build.

@@ -25,7 +25,7 @@ var (
 // errUnconfirmed reports a commit that the server has answered without waiting for its standby.
 var errUnconfirmed = fmt.Errorf("%w: its wait for the synchronous standby was cancelled", store.ErrUnclear)
 
-// ConfirmMessage implements store.Confirmer.
+// ConfirmMessage implements store.Standby.
 func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
 	var found foundMessage
 	done := make(chan error, 1)
@@ -56,7 +56,7 @@ func (s *Store) confirmMessage(ctx context.Context, id string, found *foundMessa
 	})
 }
 
-// ConfirmRun implements store.Confirmer.
+// ConfirmRun implements store.Standby.
 func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
 	var found foundRun
 	done := make(chan error, 1)

@@ -59,10 +59,6 @@ func (s *Store) Flush(ctx context.Context, f *store.Flush) (err error) {
 	return err
 }
 
-// Flushes returns how many concurrent flushes are useful: the server writes one while the next is prepared here. Half of the
-// connections are left to others.
-func (s *Store) Flushes() int { return max(1, min(3, int(s.pool.Config().MaxConns)/2)) }
-
 // flush writes all items, in parts if the database refuses one of them.
 func (s *Store) flush(ctx context.Context, f *store.Flush, how statement, timeout time.Duration) error {
 	err := s.transact(ctx, "flush", timeout, func(w *work) error { return w.flush(f, how) })

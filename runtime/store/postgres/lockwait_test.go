@@ -34,7 +34,7 @@ func TestO18_WaitForALockNamesTheSessionAtTheHeadOfTheQueue(t *testing.T) {
 
 	onLimitedStores(t, func(t *testing.T, s store.Store) {
 		write := func(statement string) error {
-			_, err := s.(store.RowWriter).WriteRows(t.Context(), rowsWrite(newID(), func(ctx context.Context, tx pgx.Tx) error {
+			_, err := s.WriteRows(t.Context(), rowsWrite(newID(), func(ctx context.Context, tx pgx.Tx) error {
 				_, err := tx.Exec(ctx, statement)
 				return err
 			}))

@@ -112,5 +112,3 @@ func (s *Store) ping(ctx context.Context, conn *pgx.Conn) error {
 	defer cancel()
 	return conn.Ping(limited)
 }
-
-var _ bus.Bus = (*Store)(nil)

@@ -15,9 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/lockstep-go/lockstep/internal/bus"
-	"github.com/lockstep-go/lockstep/internal/migrating"
 	"github.com/lockstep-go/lockstep/internal/pgaddress"
-	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
@@ -91,9 +89,6 @@ func (c Config) complete() (Config, error) {
 // [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
 	recordsStore
-	probe
-	checkProbe
-	migrationProbe
 
 	cfg   Config
 	pool  *pgxpool.Pool
@@ -181,10 +176,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 		return fmt.Errorf("open PostgreSQL: %w", err)
 	}
 	s.silence, s.recent = silenceLimit, time.Second
-	s.recordsStore = records.NewStore(recordsDB{s}, s)
-	s.probe = standby.NewProbe(s.awaitsStandby)
-	s.checkProbe = s.newCheckProbe()
-	s.migrationProbe = migrating.NewProbe(s.findMigration)
+	s.recordsStore = records.NewStore(recordsDB{s})
 	s.gatherer = bus.NewGatherer(s.cfg.Logger, s.notify)
 	if err := s.checkServer(ctx); err != nil {
 		return translate("open PostgreSQL", err)

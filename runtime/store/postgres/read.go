@@ -113,7 +113,7 @@ func (p *pipe) message(id string, into *foundMessage) {
 	}, id, p.store.offset.Load())
 }
 
-// OldestTransaction implements store.Versioned.
+// OldestTransaction implements store.Sessions.
 func (s *Store) OldestTransaction(ctx context.Context) (who string, open time.Duration, err error) {
 	err = s.read(ctx, "look for old transactions", func(p *pipe) {
 		p.query(oldestTransaction, func(rows pgx.Rows) error {

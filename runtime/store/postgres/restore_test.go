@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/storecheck"
 	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
@@ -43,7 +42,7 @@ func TestQ17_OpenRepairsTheTriggerFunctionsOfRelease05OrDoctorPrintsTheSQL(t *te
 	reopen := func(dsn string) (warnings int, problems []string) {
 		var log strings.Builder
 		db := open(t, dsn, postgres.Config{Schema: o.cfg.Schema, Logger: slog.New(slog.NewTextHandler(&log, nil))})
-		problems, err := storecheck.Of(db)[0].Find(t.Context())
+		problems, err := db.Traits().Checks[0].Find(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,12 +5,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-
-	"github.com/lockstep-go/lockstep/internal/standby"
 )
-
-// probe is embedded in Store.
-type probe = standby.Probe
 
 // standbyWait returns the start of the statement whose commit has waited longest for a synchronous standby, or no row. A role without
 // pg_read_all_stats sees the waits of its own sessions, also those of other processes. They do not count if the store's commits skip the standby.
@@ -18,8 +13,8 @@ const standbyWait = `SELECT query_start FROM pg_catalog.pg_stat_activity WHERE w
 	AND current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local')
 	ORDER BY query_start LIMIT 1`
 
-// awaitsStandby is the function of the store's probe. Waiting commits can hold all connections of the pool, so it opens another if none is free.
-func (s *Store) awaitsStandby(ctx context.Context) bool {
+// AwaitsStandby implements store.Standby. Waiting commits can hold all connections of the pool, so it opens another if none is free.
+func (s *Store) AwaitsStandby(ctx context.Context) bool {
 	if s.closed.Load() {
 		return false
 	}

@@ -4,13 +4,9 @@ import (
 	"context"
 
 	"github.com/lockstep-go/lockstep/internal/foreignkeys"
-	"github.com/lockstep-go/lockstep/internal/storecheck"
 )
 
-// checkProbe is embedded in Store.
-type checkProbe = storecheck.Probe
-
-// brokenForeignKeys is a check of the store's checkProbe.
+// brokenForeignKeys is the Find of a store.Check.
 func (s *Store) brokenForeignKeys(ctx context.Context) ([]string, error) {
 	found, err := foreignkeys.Read(ctx, checkedDatabase{s})
 	return found.Problems(), err

@@ -20,7 +20,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/sqliteaddress"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/storecheck"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
 )
@@ -118,7 +117,6 @@ func (c Config) complete() (Config, error) {
 // [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
 	recordsStore
-	checkProbe
 
 	cfg   Config
 	texts []string
@@ -282,8 +280,7 @@ func newStore(path string, cfg Config) (*Store, error) {
 		closed: make(chan struct{}), writerLock: make(chan struct{}, 1), locks: map[string]processLock{},
 		groupLock: make(chan struct{}, 1),
 	}
-	s.recordsStore = records.NewStore(recordsDB{s}, s)
-	s.checkProbe = storecheck.NewProbe(storecheck.Check{Name: "foreign keys", ReadsAllRows: true, Find: s.brokenForeignKeys})
+	s.recordsStore = records.NewStore(recordsDB{s})
 	if cfg.ShareCommits {
 		s.groupJoins = make(chan *pendingWrite)
 	}

@@ -87,21 +87,8 @@ func (b *Batch) remind(i *Instance, r *store.Reminder) {
 	}
 	b.changes.Reminders[name] = &NewReminder{
 		Arguments: r.Arguments, Interval: r.Interval.Microseconds(), Calendar: r.When.Calendar(), CatchUp: string(cmp.Or(r.CatchUp, actors.Latest)),
-		At: firstOccurrence(r, b.Now), Type: i.Actor.Type,
+		At: r.When.From(Time(b.Now)).UnixMicro(), Type: i.Actor.Type,
 	}
-}
-
-// firstOccurrence returns when a new reminder is due. Earlier releases on the same database overlook rows that are due at the epoch or
-// before it, so such a time is replaced by a recent one that gives the same messages, if there is one.
-func firstOccurrence(r *store.Reminder, now int64) int64 {
-	at, interval := r.When.From(Time(now)).UnixMicro(), r.Interval.Microseconds()
-	switch {
-	case at > 0, interval != 0 && r.CatchUp == actors.All:
-		return at
-	case interval != 0:
-		return now - (now-at)%interval
-	}
-	return now
 }
 
 // stageBroadcast adds the broadcast of a commit to the changes, claimed by the committing process. It absorbs the actor's

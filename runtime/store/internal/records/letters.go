@@ -3,17 +3,15 @@ package records
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 var (
-	causesRead       = declare("Causes")
-	lettersCount     = declare("LettersCount")
-	deadLetterRead   = declare("DeadLetter")
-	deadLettersAfter = declare("DeadLettersAfter")
-	letterLists      = map[store.LetterList]Statement{
+	causesRead     = declare("Causes")
+	lettersCount   = declare("LettersCount")
+	deadLetterRead = declare("DeadLetter")
+	letterLists    = map[store.LetterList]Statement{
 		store.NewestOfCauses:    declare("LettersNewestOfCauses"),
 		store.OldestOfCauses:    declare("LettersOldestOfCauses"),
 		store.NewestOpen:        declare("LettersNewestOpen"),
@@ -80,11 +78,6 @@ func (s *Store) DeadLetter(ctx context.Context, id string) (store.DeadLetter, st
 		return d, store.Missing, err
 	}
 	return d, store.Done, nil
-}
-
-// DeadLettersAfter reads the dead letters that follow (failed, id), the oldest first.
-func DeadLettersAfter(ctx context.Context, db Database, failed time.Time, id string, limit int) ([]store.DeadLetter, error) {
-	return readAll(ctx, db, "page through dead letters", scanDeadLetter, deadLettersAfter.with(Args{"after": failed, "after_id": id, "limit": limit}))
 }
 
 // scanDeadLetter reads the columns of a message and the two that follow them.

@@ -14,7 +14,6 @@ var (
 	presenceLeaseRenew   = declare("PresenceLeaseRenew")
 	presenceSet          = declare("PresenceSet")
 	presenceRemove       = declare("PresenceRemove")
-	counterAdd           = declare("CounterAdd")
 	keyCounterAdd        = declare("KeyCounterAdd")
 	presenceRead         = declare("PresenceRead")
 	presenceLeaseExpired = declare("PresenceLeaseExpired")
@@ -31,7 +30,7 @@ func (s *Store) WritePresence(ctx context.Context, p store.PresenceWrite) (held 
 	if len(p.Remove) > 0 {
 		changes = append(changes, presenceRemove.with(presenceColumns(p.Lease, p.Remove)))
 	}
-	changes = append(changes, s.countPlaces(p)...)
+	changes = append(changes, countPlaces(p)...)
 	err = s.db.Transact(ctx, "write presence", func(tx Tx) (err error) {
 		if held, err = renewPresence(tx, p); err != nil || !held {
 			return err
@@ -46,17 +45,12 @@ func (s *Store) WritePresence(ctx context.Context, p store.PresenceWrite) (held 
 	return held && err == nil, err
 }
 
-// countPlaces returns the queries that count a change of each place. They also count in its bucket, which processes of release 0.5 follow,
-// and programs whose wrapper of the store hides store.ExactKeys.
-func (s *Store) countPlaces(p store.PresenceWrite) (queries []Query) {
-	for _, name := range p.Counters(s.tables) {
-		queries = append(queries, counterAdd.with(Args{"source": name}))
-	}
-	topic, counted := store.PresenceTopic, map[string]bool{}
-	topic.Exact = true
+// countPlaces returns the queries that count a change of each place.
+func countPlaces(p store.PresenceWrite) (queries []Query) {
+	counted := map[string]bool{}
 	for _, row := range slices.Concat(p.Set, p.Remove) {
 		if !counted[row.Place] {
-			counter, entry := tables.NewEntry(topic, row.Place)
+			counter, entry := tables.NewEntry(store.PresenceTopic, row.Place)
 			counted[row.Place], queries = true, append(queries, keyCounterAdd.with(Args{"source": counter, "entry": entry}))
 		}
 	}

@@ -16,20 +16,13 @@ package records
 import (
 	"context"
 	"slices"
-
-	"github.com/lockstep-go/lockstep/internal/store"
 )
 
-// Store has the methods that all drivers share. A driver's store embeds it by value, under a name that is not exported.
-//
-// Each exported method of Store is therefore public API of all drivers. What only the drivers call is a function, such as [Expired].
-type Store struct {
-	db     Database
-	tables store.Tables
-}
+// Store has the methods that all drivers share. A driver embeds it by value. What only the drivers call is a function, such as [Expired].
+type Store struct{ db Database }
 
-// NewStore returns a Store that runs its statements on db. It asks tables for the names of the counters of presence.
-func NewStore(db Database, tables store.Tables) Store { return Store{db, tables} }
+// NewStore returns a Store that runs its statements on db.
+func NewStore(db Database) Store { return Store{db} }
 
 // Database runs the statements of a driver. Its methods translate errors and begin them with doing. They may retry.
 type Database interface {

@@ -5,14 +5,6 @@ SELECT d.id, d.instance_id, d.sequence, d.operation, d.arguments, d.origin, d.id
 	d.error_text, d.replacement
 FROM lockstep_dead_letters d ORDER BY d.failed_at DESC, d.id DESC LIMIT @limit
 
--- name: DeadLettersAfter
--- Returns the dead letters after a position, the oldest first (G17).
-SELECT d.id, d.instance_id, d.sequence, d.operation, d.arguments, d.origin, d.idempotency_key, d.fingerprint, d.attempts,
-	d.max_attempts, d.enqueued_at, d.available_at, d.failed_at, 'dead', NULL, NULL, d.error_kind, d.meta, NULL, 0, d.actor_type, d.actor_id,
-	d.error_text, d.replacement
-FROM lockstep_dead_letters d FORCE INDEX (lockstep_dead_letters_failed)
-WHERE d.failed_at >= @after AND (d.failed_at > @after OR d.id > @after_id) ORDER BY d.failed_at, d.id LIMIT @limit
-
 -- name: DeadLetter
 -- Returns a dead letter (G17).
 SELECT d.id, d.instance_id, d.sequence, d.operation, d.arguments, d.origin, d.idempotency_key, d.fingerprint, d.attempts,

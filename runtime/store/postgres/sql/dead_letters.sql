@@ -5,14 +5,6 @@ SELECT id, instance_id, sequence, operation, arguments, origin, coalesce(idempot
 	actor_id, error_text, replacement
 FROM lockstep.lockstep_dead_letters WHERE failed_at > 0 ORDER BY failed_at DESC, id DESC LIMIT @limit::bigint
 
--- name: DeadLettersAfter
--- Returns the dead letters after a position, the oldest first (G17).
-SELECT id, instance_id, sequence, operation, arguments, origin, coalesce(idempotency_key, ''), coalesce(fingerprint, ''),
-	attempts, max_attempts, enqueued_at, available_at, failed_at, 'dead', NULL::text, NULL::text, error_kind, meta, NULL::text, 0, actor_type,
-	actor_id, error_text, replacement
-FROM lockstep.lockstep_dead_letters WHERE failed_at > 0 AND (failed_at, id) > (@after::bigint, @after_id::text)
-ORDER BY failed_at, id LIMIT @limit::bigint
-
 -- name: DeadLetter
 -- Returns a dead letter (G17).
 SELECT id, instance_id, sequence, operation, arguments, origin, coalesce(idempotency_key, ''), coalesce(fingerprint, ''),

@@ -4,12 +4,6 @@ SELECT id, instance_id, sequence, operation, arguments, origin, idempotency_key,
 	enqueued_at, available_at, failed_at, 'dead', NULL, NULL, error_kind, meta, NULL, 0, actor_type, actor_id, error_text, replacement
 FROM lockstep_dead_letters ORDER BY failed_at DESC, id DESC LIMIT @limit
 
--- name: DeadLettersAfter
--- Returns the dead letters after a position, the oldest first (G17).
-SELECT id, instance_id, sequence, operation, arguments, origin, idempotency_key, fingerprint, attempts, max_attempts,
-	enqueued_at, available_at, failed_at, 'dead', NULL, NULL, error_kind, meta, NULL, 0, actor_type, actor_id, error_text, replacement
-FROM lockstep_dead_letters WHERE (failed_at, id) > (@after, @after_id) ORDER BY failed_at, id LIMIT @limit
-
 -- name: DeadLetter
 -- Returns a dead letter (G17).
 SELECT id, instance_id, sequence, operation, arguments, origin, idempotency_key, fingerprint, attempts, max_attempts,

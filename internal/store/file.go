@@ -1,12 +1,25 @@
 package store
 
-import "context"
+import (
+	"context"
+	"time"
+)
 
-// Shrinker is a Store whose file keeps the space of deleted rows until it is shrunk (SQLite).
-type Shrinker interface {
+// File is the trait of a database in a file. The file keeps the space of deleted rows until it is shrunk, and its write-ahead log cannot
+// shrink while a read is open.
+type File interface {
 	// Shrink returns up to the given number of unused pages to the file system, in one short transaction, and reports the new size.
 	// The error is a *FixedSize if the file cannot shrink in steps.
 	Shrink(ctx context.Context, pages int) (FileSize, error)
+	// WriteAheadLog describes the log.
+	WriteAheadLog(ctx context.Context) (WriteAheadLog, error)
+}
+
+// WriteAheadLog holds the size of the log and the age of this store's oldest open read, or zero if there is none. If the log
+// stays large while OldestReader is zero, another client has a read open.
+type WriteAheadLog struct {
+	Bytes        int64
+	OldestReader time.Duration
 }
 
 // FileSize is the size of a database file.
