@@ -1,5 +1,7 @@
-// Package metrics exports the figures of a runtime and its pages to Prometheus. No other package imports it, so a program that does not use it
-// does not link Prometheus' client:
+// Package metrics exports the figures of a runtime and its pages to Prometheus.
+//
+// [New] returns the [Metrics]. [Metrics.Event], [Metrics.ReadStatus] and [Metrics.Hub] collect the figures, and [Metrics.Handler] serves them.
+// No other package imports this one, so a program that does not use it does not link Prometheus' client.
 //
 //	m := metrics.New()
 //	rt, err := runtime.Open(ctx, db, runtime.Config{Events: m.Event, …})
@@ -24,7 +26,7 @@
 //	broadcasts_total          outcome: published, taken_over
 //	flush_trouble_total       outcome: retried, failed
 //	connections_closed_total  reason: slow, pending, silent, flood, revoked, operator, renewed, drained, full, each, version, early
-//	subscribes_refused_total  reason: a wire.Reason
+//	subscribes_refused_total  reason: denied, unknown, bad_token, stale, limit, bad_request, later, undecided, newer, error
 //	gaps_total                found: news, comparison, silent (another build)
 //	rights_withdrawn_total    found: recheck, render
 //	revocations_total         of: viewer, actor

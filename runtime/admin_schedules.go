@@ -24,7 +24,7 @@ type JobSchedule struct {
 	// LastRun is the JobCall.Time of the last job that was enqueued for an occurrence. It is zero if none is known.
 	LastRun time.Time `json:"last_run,omitzero"`
 	// Outcome is that of the last run: "waiting", "running", "retrying", "given_up" or "finished". A job that was rejected or cancelled has also
-	// finished. It is "unknown" after Config.MessageRetention, and if a process of release 0.4 has enqueued the job.
+	// finished. It is "unknown" after Config.MessageRetention, and if the outcome was not recorded.
 	Outcome string `json:"outcome,omitempty"`
 
 	EndedAt      time.Time `json:"ended_at,omitzero"`      // when the runtime found that no running process has it

@@ -17,7 +17,11 @@ import (
 	"github.com/lockstep-go/lockstep/internal/store"
 )
 
-// Bus carries hints between processes: Config.Bus, or a store that is one.
+// Bus carries hints between the processes of one database. The packages runtime/bus/nats and runtime/bus/redis each have one for Config.Bus.
+// Only the runtime calls its methods.
+//
+// A hint has ids of actors and messages, but no arguments, state or HTML. It may be lost or wrong, so its receiver reads the database. A client
+// that may publish on the bus can only cause additional reads.
 type Bus = bus.Bus
 
 // Config configures a Runtime. Zero fields are the documented defaults.

@@ -1,11 +1,12 @@
-// Package runtime works with the database for an application. You give it your live queries, actor types, jobs and policy, and it runs them
-// inside your own process. It keeps its data in tables named lockstep_*, beside yours. Memory is only a cache.
-//
-// Applications use few of its names:
+// Package runtime works with the database for an application. Applications use few of its names:
 //
 //   - To start and stop: [Open] with a [Config] returns a [Runtime]. [Runtime.Run] does its work, and [Runtime.Close] releases it.
+//     [ShutdownContext] ends at SIGTERM or Ctrl+C.
 //   - For a health check: [Runtime.Ready].
 //   - For tools of operators: [Runtime.Admin].
+//
+// You give the runtime your live queries, actor types, jobs and policy, and it runs them inside your own process. It keeps its data in tables
+// named lockstep_*, beside yours. Memory is only a cache.
 //
 // To send a message or enqueue a job, pass the Runtime to a handle of package actors. Most other types are the arguments and results of [Admin],
 // or describe events and metrics. Most other methods of Runtime are for the packages actors, realtime and web.

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
-// Instrumentation is the name under which the runtime's spans are recorded.
-const Instrumentation = "github.com/lockstep-go/lockstep/runtime"
+// instrumentation is the name under which the runtime's spans are recorded.
+const instrumentation = "github.com/lockstep-go/lockstep/runtime"
 
 // EventName names a kind of Event. The list is closed, and the changelog has what is added to it.
 //
@@ -169,7 +169,7 @@ func (c *Config) newEmitter() *telemetry.Emitter {
 	}
 	var tracer trace.Tracer
 	if c.Tracer != nil {
-		tracer = c.Tracer.Tracer(Instrumentation)
+		tracer = c.Tracer.Tracer(instrumentation)
 	}
 	return telemetry.New(c.Logger, sink, tracer)
 }

@@ -124,8 +124,8 @@ func (rt *Runtime) ProcessID() string { return rt.id }
 
 // Close gives back what this process still has claimed and marks it stopped. Call it after the ctx of Run has ended: it waits for Run to return.
 // It then has the rest of Config.Shutdown, or two seconds if Run has used all of it.
-// Calls of a closed runtime return actors.ErrClosed. Close may be called again. If other transactions keep actors locked meanwhile, the error wraps a
-// *store.LeftBehind that counts them. They can be used again when their leases have expired.
+// Calls of a closed runtime return actors.ErrClosed. Close may be called again. If other transactions keep actors locked meanwhile, the error
+// counts them. They can be used again when their leases have expired.
 func (rt *Runtime) Close() error {
 	rt.closeOnce.Do(func() {
 		left := rt.awaitShutdown()

@@ -1,5 +1,8 @@
 // Package sqldb opens the database that an application shares with Lockstep, and lets the application migrate it while other
-// processes serve visitors. The address is a PostgreSQL URL or a SQLite file, so the package links both drivers.
+// processes serve visitors.
+//
+// [Open] returns a [DB], and [Migrate] runs the application's migrations. [OpenExisting] is for the commands of operators.
+// The address is a PostgreSQL URL or a SQLite file, so the package links both drivers.
 //
 //	db, err := sqldb.Open(ctx, address)
 //	err = sqldb.Migrate(ctx, address, applyMigrations)

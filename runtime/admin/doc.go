@@ -1,5 +1,5 @@
-// Package admin is a subcommand for operators, which an application adds to its own binary. So it uses the application's actor
-// types, database and rule of actors.Operators.
+// Package admin is a subcommand for operators, which an application adds to its own binary. [Command] runs it, with the
+// application's actor types, database and rule of actors.Operators.
 //
 //	os.Exit(admin.Command(ctx, rt, os.Args[2:], os.Stdout, os.Stderr)) // shop admin status
 //

@@ -1,6 +1,10 @@
 // Package runtimetest runs real actors in an application's tests: the runtime itself, on a database in memory that is new
-// for each test, so that nothing needs resetting. In a testing/synctest bubble the database's clock is the bubble's, and
-// half an hour passes in no time:
+// for each test, so that nothing needs resetting.
+//
+// [Open] and [OpenConfig] return a [Runtime]. [Runtime.Advance] moves time, [Runtime.Drain] waits for the work, and [Snapshot] reads a state.
+// [Staged] and [StagedJobs] let the test answer effects and jobs.
+//
+// In a testing/synctest bubble the database's clock is the bubble's, and half an hour passes in no time:
 //
 //	func TestHoldLapsesAfterHalfAnHour(t *testing.T) {
 //		synctest.Test(t, func(t *testing.T) {

@@ -1,5 +1,7 @@
-// Package nats is a bus on a NATS server, for databases without notifications: MySQL and MariaDB. It needs no
-// JetStream: hints are not kept. A process has two connections: one sends, and one listens.
+// Package nats is a bus on a NATS server, for databases without notifications: MySQL and MariaDB. [Open] returns a [Bus] for
+// runtime.Config.Bus.
+//
+// It needs no JetStream: hints are not kept. A process has two connections: one sends, and one listens.
 package nats
 
 import (
@@ -29,9 +31,12 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Bus is a bus.Bus.
+// gatherer gives a Bus the method Publish, which only the runtime calls.
+type gatherer = bus.Gatherer
+
+// Bus is a runtime.Bus. Any number of runtimes may use it at once. A bus that fails only adds latency.
 type Bus struct {
-	*bus.Gatherer
+	*gatherer
 	url string
 	cfg Config
 
@@ -51,7 +56,7 @@ func Open(url string, cfg Config) (*Bus, error) {
 	}
 	cfg.Subject = cmp.Or(cfg.Subject, "lockstep.hints")
 	b := &Bus{url: url, cfg: cfg}
-	b.Gatherer = bus.NewGatherer(cfg.Logger, b.send)
+	b.gatherer = bus.NewGatherer(cfg.Logger, b.send)
 	return b, nil
 }
 
@@ -109,7 +114,7 @@ func (b *Bus) send(ctx context.Context, packet []byte) (err error) {
 	return nil
 }
 
-// Listen implements bus.Bus.
+// Listen receives hints until ctx ends. Only the runtime calls it.
 func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	return bus.ListenWithReconnect(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
 }
@@ -152,7 +157,7 @@ func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.
 
 // Close sends the pending hints and closes the sending connection. A second Close does nothing.
 func (b *Bus) Close() error {
-	b.Gatherer.Close()
+	b.gatherer.Close()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.conn != nil {

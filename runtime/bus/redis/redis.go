@@ -1,5 +1,7 @@
-// Package redis is a bus on Redis or Valkey, for databases without notifications: MySQL and MariaDB. It uses
-// PUBLISH and SUBSCRIBE only, and keeps nothing there. A process has two connections.
+// Package redis is a bus on Redis or Valkey, for databases without notifications: MySQL and MariaDB. [Open] and [New] return a [Bus] for
+// runtime.Config.Bus.
+//
+// It uses PUBLISH and SUBSCRIBE only, and keeps nothing there. A process has two connections.
 package redis
 
 import (
@@ -26,9 +28,12 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Bus is a bus.Bus.
+// gatherer gives a Bus the method Publish, which only the runtime calls.
+type gatherer = bus.Gatherer
+
+// Bus is a runtime.Bus. Any number of runtimes may use it at once. A bus that fails only adds latency.
 type Bus struct {
-	*bus.Gatherer
+	*gatherer
 	client goredis.UniversalClient
 	own    bool // the bus created the client and closes it
 	cfg    Config
@@ -57,7 +62,7 @@ func Open(url string, cfg Config) (*Bus, error) {
 func New(client goredis.UniversalClient, cfg Config) *Bus {
 	cfg.Channel = cmp.Or(cfg.Channel, "lockstep.hints")
 	b := &Bus{client: client, cfg: cfg}
-	b.Gatherer = bus.NewGatherer(cfg.Logger, b.send)
+	b.gatherer = bus.NewGatherer(cfg.Logger, b.send)
 	return b
 }
 
@@ -68,7 +73,7 @@ func (b *Bus) send(ctx context.Context, packet []byte) error {
 	return nil
 }
 
-// Listen implements bus.Bus.
+// Listen receives hints until ctx ends. Only the runtime calls it.
 func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	return bus.ListenWithReconnect(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
 }
@@ -132,7 +137,7 @@ func (b *Bus) shard() *goredis.Client {
 
 // Close sends the pending hints. A second Close does nothing.
 func (b *Bus) Close() error {
-	b.Gatherer.Close()
+	b.gatherer.Close()
 	if b.own {
 		if err := b.client.Close(); err != nil && !errors.Is(err, goredis.ErrClosed) {
 			return fmt.Errorf("close: %w", err)

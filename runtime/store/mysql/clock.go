@@ -14,7 +14,7 @@ var (
 )
 
 // ClockSetBack makes work due now if it was due at before, the last reading of a clock that has since been set back.
-func (s *Store) ClockSetBack(ctx context.Context, before time.Time) error {
+func (s *engine) ClockSetBack(ctx context.Context, before time.Time) error {
 	return s.write(ctx, "follow a clock that was set back", func(w *work) error {
 		if err := w.readClock(nil); err != nil {
 			return err

@@ -18,7 +18,7 @@ import (
 const semiSyncSwitches = "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%_enabled'"
 
 // ConfirmMessage implements store.Standby.
-func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
+func (s *engine) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
 	found, err := read(ctx, s, "confirm message "+id, func(q *session) (foundMessage, error) {
 		found, err := q.message(id)
 		if err != nil || !q.waitsForReplica() {
@@ -30,7 +30,7 @@ func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, s
 }
 
 // ConfirmRun implements store.Standby.
-func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
+func (s *engine) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
 	type foundRun struct {
 		run     store.Run
 		outcome store.Outcome

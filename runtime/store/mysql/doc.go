@@ -1,14 +1,16 @@
 // Package mysql keeps a runtime's actors in a MySQL or MariaDB database, with one set of statements for both servers.
 //
+// [Open] and [New] return a [Store] for runtime.Open. [Tx] adapts a transaction for TellTx, and [Action] makes the executor of a commit action.
+//
 //	db, err := mysql.Open(ctx, "shop:secret@tcp(db:3306)/shop")
 //	if err != nil {
 //		return err
 //	}
 //	defer db.Close()
 //
-// MySQL 8.0 or later and MariaDB 10.6 or later are accepted. The tests of this package, with the suite of package storetest, have run on
-// MariaDB 10.11 and MySQL 9.7. A parser checks every statement against the grammar of MySQL 8. An unsharded keyspace of Vitess 24 has
-// passed storetest, with interpolateParams=true in the application's pool.
+// MySQL 8.0 or later and MariaDB 10.6 or later are accepted. The tests of this package have run on MariaDB 10.11 and MySQL 9.7. A parser
+// checks every statement against the grammar of MySQL 8. An unsharded keyspace of Vitess 24 has passed the tests that all drivers share,
+// with interpolateParams=true in the application's pool.
 //
 // Tables are InnoDB with utf8mb4, whatever the defaults of the database are. Ids, names and keys are stored and compared as bytes.
 //
@@ -44,7 +46,7 @@
 // others. The store gives up a connection only if the server reports that it is not working on the statement. On the pool of an
 // application (New), Config.Limit ends the wait.
 //
-// With semi-synchronous replication, the store acknowledges only what the server has confirmed: see store.Confirmer. The server stops
+// With semi-synchronous replication, the store acknowledges only what the server has confirmed. The server stops
 // waiting for a replica after rpl_semi_sync_source_timeout, or rpl_semi_sync_master_timeout on MariaDB.
 //
 // # Lifecycle

@@ -25,7 +25,7 @@ var (
 )
 
 // ClaimEffects claims due effects of each name and counts the attempt. It skips those that another process is claiming.
-func (s *Store) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) (taken []store.Effect, err error) {
+func (s *engine) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) (taken []store.Effect, err error) {
 	names, err := s.dueEffects(ctx, slices.Sorted(maps.Keys(slots)))
 	if err != nil || len(names) == 0 {
 		return nil, err
@@ -66,7 +66,7 @@ func readEffect(r row) store.Effect {
 }
 
 // dueEffects returns those of the names that have a due effect.
-func (s *Store) dueEffects(ctx context.Context, names []string) ([]string, error) {
+func (s *engine) dueEffects(ctx context.Context, names []string) ([]string, error) {
 	return read(ctx, s, "look for effects", func(q *session) (due []string, err error) {
 		for part := range slices.Chunk(names, maxRows) {
 			err := q.allText(s.texts.text(effectsWaiting, len(part)), func(r row) error {
@@ -82,7 +82,7 @@ func (s *Store) dueEffects(ctx context.Context, names []string) ([]string, error
 }
 
 // RenewEffects extends the leases of effects that a process is running.
-func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
+func (s *engine) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -108,7 +108,7 @@ func (w *work) lockEffects(outcomes []*store.EffectOutcome) error {
 }
 
 // FailedEffects returns effects that failed permanently, in the order in which they failed.
-func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) ([]store.FailedEffect, error) {
+func (s *engine) FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) ([]store.FailedEffect, error) {
 	return read(ctx, s, "list failed effects", func(q *session) (list []store.FailedEffect, err error) {
 		at := mailbox.Micros(failed)
 		err = q.all(effectsFailed, func(r row) error {
@@ -126,7 +126,7 @@ func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time
 }
 
 // Effects reads how far effects have come.
-func (s *Store) Effects(ctx context.Context, ids []string) ([]store.EffectProgress, error) {
+func (s *engine) Effects(ctx context.Context, ids []string) ([]store.EffectProgress, error) {
 	return read(ctx, s, "read effects", func(q *session) (found []store.EffectProgress, err error) {
 		err = q.each(effectsRead, 1, values(ids), func(r row) error {
 			found = append(found, store.EffectProgress{
@@ -139,7 +139,7 @@ func (s *Store) Effects(ctx context.Context, ids []string) ([]store.EffectProgre
 }
 
 // RetryEffect makes an effect due again that failed permanently.
-func (s *Store) RetryEffect(ctx context.Context, id string) (e store.Effect, o store.Outcome, err error) {
+func (s *engine) RetryEffect(ctx context.Context, id string) (e store.Effect, o store.Outcome, err error) {
 	err = s.write(ctx, "retry effect "+id, func(w *work) error {
 		r, ok, err := w.first(effectRead, id)
 		if err != nil || !ok {

@@ -31,7 +31,7 @@ var (
 
 // EnqueueTx stores a message inside an application's transaction. It returns actors.ErrForeignTransaction for a transaction on
 // another database. An error that wraps store.ErrTransient may mean that the server has rolled back the transaction.
-func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction

@@ -39,13 +39,13 @@ func (e *ForeignSchema) Error() string {
 	return fmt.Sprintf("the tables with prefix %s belong to %q, not to %q", e.Prefix, e.Identity, identity)
 }
 
-// WeakDurability reports a server that acknowledges commits which a crash of its machine may lose.
-type WeakDurability struct {
+// weakDurability reports a server that acknowledges commits which a crash of its machine may lose.
+type weakDurability struct {
 	Setting string
 	Value   int
 }
 
-func (e *WeakDurability) Error() string {
+func (e *weakDurability) Error() string {
 	return fmt.Sprintf("%s is %d, not 1: a crash of the server's machine may lose commits that were acknowledged", e.Setting, e.Value)
 }
 

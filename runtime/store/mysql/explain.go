@@ -28,7 +28,7 @@ var systemDatabases = []string{"information_schema", "mysql", "performance_schem
 type relation struct{ database, name string }
 
 // findTables returns store.RowsResult.Tables for the queries. A table of another database is named "database.table".
-func (s *Store) findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries, counters []string) ([]string, error) {
+func (s *engine) findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries, counters []string) ([]string, error) {
 	named, err := s.explain(ctx, tx, queries)
 	if err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func (s *Store) findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries
 //
 // The optimizer replaces some subqueries by their values, such as the max of a key. So each query is explained a second time, inside of a
 // statement that never executes it. That alone is not enough, because EXISTS may drop the query's columns and order.
-func (s *Store) explain(ctx context.Context, tx *sql.Tx, queries lend.Queries) (named []relation, err error) {
+func (s *engine) explain(ctx context.Context, tx *sql.Tx, queries lend.Queries) (named []relation, err error) {
 	explain, unused := "EXPLAIN FORMAT=TRADITIONAL ", "SELECT EXISTS (%s\n) FROM DUAL WHERE FALSE"
 	if s.mariaDB {
 		explain, unused = "EXPLAIN EXTENDED ", "WITH unused AS (SELECT EXISTS (%s\n) AS e) SELECT 1"

@@ -16,7 +16,7 @@ func Texts(s *Store, n int) map[string]string {
 		for range strings.Count(text, "/*end*/") {
 			counts = append(counts, n)
 		}
-		texts[name] = s.texts.adapt(expand(text, counts...))
+		texts[name] = s.engine.texts.adapt(expand(text, counts...))
 	}
 	return texts
 }
@@ -25,10 +25,10 @@ func Texts(s *Store, n int) map[string]string {
 func Unwrap(tx actors.Tx) *sql.Tx { return tx.(transaction).tx }
 
 // SuspectAfter sets how long an answer may take before the store asks the server about it.
-func (s *Store) SuspectAfter(d time.Duration) { s.silence = d }
+func (s *Store) SuspectAfter(d time.Duration) { s.engine.silence = d }
 
 // UseOldReadings makes a store accept a clock that it has read long ago, so that its number of statements is the same on a slow machine.
-func UseOldReadings(s *Store) { s.readingAge = time.Hour }
+func UseOldReadings(s *Store) { s.engine.readingAge = time.Hour }
 
 // WaitForBusyActors sets how long flushes wait for locked actors, and returns a function that undoes that.
 func WaitForBusyActors(d time.Duration) (undo func()) {

@@ -31,7 +31,7 @@ var busyWait = 100 * time.Millisecond
 
 // Flush is the group commit: one transaction of a fixed number of statements. If the server refuses an item for its content, the
 // transaction is rolled back and written again in parts, so that only this item is refused.
-func (s *Store) Flush(ctx context.Context, f *store.Flush) error {
+func (s *engine) Flush(ctx context.Context, f *store.Flush) error {
 	if f.Empty() {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (s *Store) Flush(ctx context.Context, f *store.Flush) error {
 }
 
 // idle reports whether f is only scans that find nothing.
-func (s *Store) idle(ctx context.Context, f *store.Flush) (bool, error) {
+func (s *engine) idle(ctx context.Context, f *store.Flush) (bool, error) {
 	if len(f.Delivered) > 0 || !f.OnlyScans() {
 		return false, nil
 	}
@@ -82,7 +82,7 @@ func (s *Store) idle(ctx context.Context, f *store.Flush) (bool, error) {
 
 // flushBusy writes a flush again while other transactions have locked everything that it is about. If the actors are still locked after
 // a wait, an application's transaction is open, and the next flushes do not wait for it.
-func (s *Store) flushBusy(ctx context.Context, f *store.Flush) error {
+func (s *engine) flushBusy(ctx context.Context, f *store.Flush) error {
 	noWait := time.Now().UnixNano() < s.noWaitUntil.Load()
 	limit := busyRetry
 	if noWait {
@@ -130,7 +130,7 @@ func (w *work) awaitInstances(f *store.Flush) error {
 
 // flush writes a flush once, if wait is set after awaitInstances. A store writes one flush at a time, because two could only wait for each
 // other's actors.
-func (s *Store) flush(ctx context.Context, f *store.Flush, wait bool) error {
+func (s *engine) flush(ctx context.Context, f *store.Flush, wait bool) error {
 	select {
 	case s.flushing <- struct{}{}:
 		defer func() { <-s.flushing }()

@@ -73,7 +73,7 @@ func TestWeakDurabilityIsReported(t *testing.T) {
 	} {
 		var got []string
 		for _, err := range durabilityWarnings(row{nil, nil, c.flush, c.binlog, c.sync}) {
-			if w, ok := errors.AsType[*WeakDurability](err); ok {
+			if w, ok := errors.AsType[*weakDurability](err); ok {
 				got = append(got, w.Setting)
 			}
 		}
@@ -85,7 +85,7 @@ func TestWeakDurabilityIsReported(t *testing.T) {
 
 // D08: rows go into one statement as their number and their bytes allow, and a row that fits into none is refused.
 func TestRowsAreSplitToFitPackets(t *testing.T) {
-	q := &session{store: &Store{packet: 400 << 10}}
+	q := &session{store: &engine{packet: 400 << 10}}
 	rows := func(n, size int) (args []any) {
 		for range n {
 			args = append(args, "id", strings.Repeat("x", size))

@@ -31,7 +31,7 @@ func (s *session) identify() (serverSession, error) {
 
 // kill ends a session whose connection the store has given up. That needs no right, because the session is of the same user. The
 // connection must have left its pool, which may have room for only one.
-func (s *Store) kill(lost serverSession) {
+func (s *engine) kill(lost serverSession) {
 	if lost.id == 0 {
 		return
 	}

@@ -9,7 +9,7 @@ import (
 var nextCause = declare("NextCause")
 
 // Causes returns the causes of open dead letters.
-func (s *Store) Causes(ctx context.Context) ([]store.Cause, error) {
+func (s *engine) Causes(ctx context.Context) ([]store.Cause, error) {
 	return read(ctx, s, "read the causes of dead letters", func(q *session) (causes []store.Cause, err error) {
 		var c store.Cause
 		for {

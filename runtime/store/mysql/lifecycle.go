@@ -38,7 +38,7 @@ func (w *work) lockActor(k store.Key) (*mailbox.Instance, error) {
 }
 
 // Pause stops or resumes claims of an actor.
-func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
+func (s *engine) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
 	err = s.write(ctx, "pause an actor", func(w *work) error {
 		o = store.Missing
 		i, err := w.lockActor(k)
@@ -61,7 +61,7 @@ func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Ou
 }
 
 // Destroy removes the instance and all that can act or be addressed. It waits for other transactions that have locked the instance.
-func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
+func (s *engine) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
 	err = s.write(ctx, "destroy an actor", func(w *work) error {
 		d = store.Destroyed{}
 		i, err := w.lockActor(k)
@@ -125,7 +125,7 @@ type tombstoneRow struct {
 }
 
 // Sweep deletes up to limit rows of the history of destroyed instances.
-func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
+func (s *engine) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	if found, err := s.waiting(ctx, tombstonesWaiting); err != nil || !found {
 		return 0, err
 	}
@@ -210,7 +210,7 @@ func readDeadLetter(r row) store.DeadLetter {
 }
 
 // DeadLetters reads the newest dead letters.
-func (s *Store) DeadLetters(ctx context.Context, limit int) ([]store.DeadLetter, error) {
+func (s *engine) DeadLetters(ctx context.Context, limit int) ([]store.DeadLetter, error) {
 	return read(ctx, s, "list dead letters", func(q *session) (letters []store.DeadLetter, err error) {
 		err = q.all(deadLettersRead, func(r row) error {
 			letters = append(letters, readDeadLetter(r))
@@ -221,7 +221,7 @@ func (s *Store) DeadLetters(ctx context.Context, limit int) ([]store.DeadLetter,
 }
 
 // Retry makes a dead letter a new message at the end of its mailbox, once. The new one has no idempotency key: the old one keeps it.
-func (s *Store) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
+func (s *engine) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
 	err = s.write(ctx, "retry dead letter "+id, func(w *work) error {
 		m, o, err = w.retry(id, newID, mailboxCap)
 		return err

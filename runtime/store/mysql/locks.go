@@ -21,7 +21,7 @@ const (
 
 // lentSession is the session whose transaction application code gets. It implements writes.LockFinder.
 type lentSession struct {
-	store *Store
+	store *engine
 	id    int64 // 0 for a write on an application's pool, where reading it would cost each write a round trip
 }
 

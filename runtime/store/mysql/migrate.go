@@ -26,7 +26,7 @@ var (
 )
 
 // migrate brings the database to the schema of this build, or refuses it.
-func (s *Store) migrate(ctx context.Context) error {
+func (s *engine) migrate(ctx context.Context) error {
 	err := s.attempts(ctx, func() error {
 		return s.with(ctx, func(q *session) (err error) {
 			s.installation, err = schema.Ensure(ctx, schemaConn{q}, schema.Dialect{

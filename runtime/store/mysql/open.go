@@ -94,11 +94,8 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(problems...)
 }
 
-// Store implements store.Store on MySQL and MariaDB. It is safe for concurrent use.
-//
-// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder], [store.FailureFinder] and
-// [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
-type Store struct {
+// engine implements store.Store. It is safe for concurrent use.
+type engine struct {
 	recordsStore
 
 	cfg   Config
@@ -143,7 +140,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	if len(cfg) == 1 {
 		c = cfg[0]
 	}
-	s, err := newStore(c)
+	s, err := newEngine(c)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +166,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 		s.Close()
 		return nil, err
 	}
-	return s, nil
+	return newStore(s), nil
 }
 
 // New opens a store on an application's pool, which the application still owns. Each operation borrows one connection, sets up its
@@ -177,7 +174,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 // statement costs one round trip instead of two. Without it, MySQL (not MariaDB) also reads all pending effects when an operator asks for
 // the status of the queues. The caller closes the store first and then the pool.
 func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
-	s, err := newStore(cfg)
+	s, err := newEngine(cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -189,22 +186,22 @@ func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	if err := s.prepare(ctx); err != nil {
 		return nil, err
 	}
-	return s, nil
+	return newStore(s), nil
 }
 
-func newStore(cfg Config) (*Store, error) {
+func newEngine(cfg Config) (*engine, error) {
 	cfg, err := cfg.complete()
 	if err != nil {
 		return nil, fmt.Errorf("open MySQL: %w", err)
 	}
-	s := &Store{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, readingAge: maxReadingAge,
+	s := &engine{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, readingAge: maxReadingAge,
 		flushing: make(chan struct{}, 1)}
 	s.recordsStore = records.NewStore(recordsDB{s})
 	return s, nil
 }
 
 // connector returns the connector of the store's own pool. It changes c.
-func (s *Store) connector(c *mysql.Config) (driver.Connector, error) {
+func (s *engine) connector(c *mysql.Config) (driver.Connector, error) {
 	c.Params = nil // session variables are set below, last
 	c.InterpolateParams = true
 	c.ClientFoundRows, c.MultiStatements, c.ColumnsWithAlias, c.ParseTime, c.RejectReadOnly = false, false, false, false, false
@@ -228,7 +225,7 @@ func (s *Store) connector(c *mysql.Config) (driver.Connector, error) {
 // connector makes the connections of the store's own pools.
 type connector struct {
 	driver.Connector
-	store  *Store
+	store  *engine
 	setsUp bool // each session gets the store's settings
 }
 
@@ -260,7 +257,7 @@ func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
 	return &ownConn{dc, c.store, id, generation}, nil
 }
 
-func (s *Store) setUpSession(ctx context.Context, dc driverConn) error {
+func (s *engine) setUpSession(ctx context.Context, dc driverConn) error {
 	wait := driver.NamedValue{Ordinal: 1, Value: s.lockWait()}
 	_, err := dc.ExecContext(ctx, s.texts.text(sessionSettings), []driver.NamedValue{wait})
 	if err == nil {
@@ -269,10 +266,10 @@ func (s *Store) setUpSession(ctx context.Context, dc driverConn) error {
 	return err
 }
 
-func (s *Store) lockWait() int64 { return int64(s.cfg.LockWait / time.Second) }
+func (s *engine) lockWait() int64 { return int64(s.cfg.LockWait / time.Second) }
 
 // prepare checks the server and installs the schema.
-func (s *Store) prepare(ctx context.Context) error {
+func (s *engine) prepare(ctx context.Context) error {
 	err := s.attempts(ctx, func() error { return s.withAsIs(ctx, s.inspect) })
 	if err == nil {
 		err = s.migrate(ctx)
@@ -281,7 +278,7 @@ func (s *Store) prepare(ctx context.Context) error {
 }
 
 // inspect refuses a server that cannot provide the store's guarantees, and warns about settings that weaken them.
-func (s *Store) inspect(q *session) error {
+func (s *engine) inspect(q *session) error {
 	names, err := q.rows("SHOW SESSION VARIABLES LIKE 'transaction_isolation'")
 	if err != nil {
 		return err
@@ -315,10 +312,10 @@ func (s *Store) inspect(q *session) error {
 // durabilityWarnings returns a warning for each server setting in r with which a crash may lose commits.
 func durabilityWarnings(r row) (list []error) {
 	if n := int(r.int(2)); n != 1 {
-		list = append(list, &WeakDurability{"innodb_flush_log_at_trx_commit", n})
+		list = append(list, &weakDurability{"innodb_flush_log_at_trx_commit", n})
 	}
 	if n := int(r.int(4)); r.int(3) != 0 && n != 1 {
-		list = append(list, &WeakDurability{"sync_binlog", n})
+		list = append(list, &weakDurability{"sync_binlog", n})
 	}
 	return list
 }
@@ -339,9 +336,8 @@ func supported(version string) bool {
 	return major >= 8
 }
 
-// Close closes the store's own connections. An application's pool stays open. Running operations fail or finish, and later ones
-// fail. A second Close does nothing.
-func (s *Store) Close() (err error) {
+// Close implements Store.Close.
+func (s *engine) Close() (err error) {
 	s.closing.Do(func() {
 		s.closed.Store(true)
 		if s.own {
@@ -352,10 +348,10 @@ func (s *Store) Close() (err error) {
 }
 
 // Dialect returns "mysql".
-func (s *Store) Dialect() string { return "mysql" }
+func (s *engine) Dialect() string { return "mysql" }
 
 // Now returns the server's time.
-func (s *Store) Now(ctx context.Context) (time.Time, error) {
+func (s *engine) Now(ctx context.Context) (time.Time, error) {
 	return read(ctx, s, "read the clock", func(q *session) (time.Time, error) {
 		r, _, err := q.first(clockRead)
 		if err != nil {
@@ -366,12 +362,12 @@ func (s *Store) Now(ctx context.Context) (time.Time, error) {
 }
 
 // Changes returns -1, because the server has no cheap way to detect commits of other processes.
-func (s *Store) Changes(context.Context) (int64, error) { return -1, nil }
+func (s *engine) Changes(context.Context) (int64, error) { return -1, nil }
 
 // Offset shifts the server's clock as this store sees it. It is for tests only.
-func (s *Store) Offset(d time.Duration) { s.offset.Store(int64(d / time.Microsecond)) }
+func (s *engine) Offset(d time.Duration) { s.offset.Store(int64(d / time.Microsecond)) }
 
 // Stats counts the statements and commits since the store was opened. Statements that begin and end transactions are included.
-func (s *Store) Stats() store.Stats {
+func (s *engine) Stats() store.Stats {
 	return store.Stats{Statements: s.statements.Load(), Commits: s.commits.Load()}
 }

@@ -1,4 +1,4 @@
 package mysql
 
-// Warnings returns a *WeakDurability for each server setting that weakened the store's guarantees when it was opened.
-func (s *Store) Warnings() []error { return s.warnings }
+// Warnings returns a *weakDurability for each server setting that weakened the store's guarantees when it was opened.
+func (s *engine) Warnings() []error { return s.warnings }

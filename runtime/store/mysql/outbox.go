@@ -40,12 +40,12 @@ func targetsOf(due []dueSend) (targets []store.Key) {
 }
 
 // Deliver moves staged messages into the mailboxes of their targets.
-func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)
 }
 
 // DeliverExcept implements store.JobStore.
-func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	due, err := s.dueSends(ctx, types, limit)
 	if err != nil || len(due) == 0 {
 		return nil, err
@@ -75,7 +75,7 @@ func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailbo
 	return d.Moved, d.Refused.OrNil()
 }
 
-func (s *Store) dueSends(ctx context.Context, leftOut []string, limit int) ([]dueSend, error) {
+func (s *engine) dueSends(ctx context.Context, leftOut []string, limit int) ([]dueSend, error) {
 	return read(ctx, s, "look for sends", func(q *session) (due []dueSend, err error) {
 		types := list(leftOut)
 		err = q.allText(s.texts.text(sendsDue, len(types)), func(r row) error {
@@ -154,12 +154,12 @@ func (w *work) saveDelivery(d *mailbox.Delivery) error {
 }
 
 // FireReminders enqueues due occurrences, each in the transaction that advances its reminder.
-func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	return s.FireRemindersExcept(ctx, nil, limit, mailboxCap, maxAttempts, backoff)
 }
 
 // FireRemindersExcept implements store.JobStore.
-func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	due, err := s.dueReminders(ctx, types, limit)
 	if err != nil || len(due) == 0 {
 		return nil, err
@@ -189,7 +189,7 @@ func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, 
 	return f.Fired, f.Refused.OrNil()
 }
 
-func (s *Store) dueReminders(ctx context.Context, leftOut []string, limit int) ([]mailbox.ReminderName, error) {
+func (s *engine) dueReminders(ctx context.Context, leftOut []string, limit int) ([]mailbox.ReminderName, error) {
 	return read(ctx, s, "look for reminders", func(q *session) (due []mailbox.ReminderName, err error) {
 		types := list(leftOut)
 		err = q.allText(s.texts.text(remindersDue, len(types)), func(r row) error {
@@ -256,7 +256,7 @@ func (w *work) saveReminders(reminders []*mailbox.Occurrence) error {
 }
 
 // TakeBroadcasts claims broadcasts that their process did not deliver within age.
-func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
+func (s *engine) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
 	if found, err := s.waiting(ctx, broadcastsWaiting, s.offset.Load()-age.Microseconds()); err != nil || !found {
 		return nil, err
 	}
@@ -287,7 +287,7 @@ func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Durat
 }
 
 // waiting reports whether a statement finds anything, before a transaction begins for it.
-func (s *Store) waiting(ctx context.Context, st statement, args ...any) (bool, error) {
+func (s *engine) waiting(ctx context.Context, st statement, args ...any) (bool, error) {
 	return read(ctx, s, "look for work", func(q *session) (found bool, err error) {
 		err = q.all(st, func(row) error {
 			found = true

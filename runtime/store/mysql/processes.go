@@ -32,7 +32,7 @@ var (
 const recoveryBatch = 500
 
 // Register writes the row of a process. Its heartbeat shows that it is alive.
-func (s *Store) Register(ctx context.Context, p store.Process) error {
+func (s *engine) Register(ctx context.Context, p store.Process) error {
 	return s.write(ctx, "register process "+p.ID, func(w *work) error {
 		if err := w.readClock(nil); err != nil {
 			return err
@@ -51,7 +51,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 }
 
 // Beat renews the row.
-func (s *Store) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
+func (s *engine) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
 	err = s.write(ctx, "beat of process "+id, func(w *work) error {
 		o = store.Missing
 		r, ok, err := w.first(processLock, id)
@@ -69,7 +69,7 @@ func (s *Store) Beat(ctx context.Context, id, state string) (o store.Outcome, er
 }
 
 // Claims returns the leases of a process.
-func (s *Store) Claims(ctx context.Context, owner string) ([]store.Fence, error) {
+func (s *engine) Claims(ctx context.Context, owner string) ([]store.Fence, error) {
 	return read(ctx, s, "list the claims of process "+owner, func(q *session) (list []store.Fence, err error) {
 		err = q.all(claimsRead, func(r row) error {
 			list = append(list, store.Fence{Instance: r.text(0), Owner: owner, Token: r.text(1), Generation: r.int(2)})
@@ -81,7 +81,7 @@ func (s *Store) Claims(ctx context.Context, owner string) ([]store.Fence, error)
 
 // Leave releases everything that the process still owns, without counting an attempt, and marks it stopped. Actors that other
 // transactions have locked are tried again for a moment.
-func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err error) {
+func (s *engine) Leave(ctx context.Context, id string) (rec store.Recovered, err error) {
 	const tries, pause = 10, 20 * time.Millisecond
 	for try := 1; ; try++ {
 		left, err := s.releaseWork(ctx, id, true, 0, &rec)
@@ -99,7 +99,7 @@ func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err 
 }
 
 // Processes reads the registry.
-func (s *Store) Processes(ctx context.Context) ([]store.Process, error) {
+func (s *engine) Processes(ctx context.Context) ([]store.Process, error) {
 	return read(ctx, s, "list processes", func(q *session) (list []store.Process, err error) {
 		err = q.all(processList, func(r row) error {
 			list = append(list, store.Process{
@@ -113,7 +113,7 @@ func (s *Store) Processes(ctx context.Context) ([]store.Process, error) {
 }
 
 // claimed returns the ids of claimed instances that a statement finds.
-func (s *Store) claimed(ctx context.Context, st statement, args ...any) ([]string, error) {
+func (s *engine) claimed(ctx context.Context, st statement, args ...any) ([]string, error) {
 	return read(ctx, s, "look for claims", func(q *session) (ids []string, err error) {
 		err = q.all(st, func(r row) error {
 			ids = append(ids, r.text(0))
@@ -124,7 +124,7 @@ func (s *Store) claimed(ctx context.Context, st statement, args ...any) ([]strin
 }
 
 // Recover releases what dead processes own, and claims whose lease has expired.
-func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
+func (s *engine) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
 	var silent, stopped []string
 	_, err = read(ctx, s, "look for old processes", func(q *session) (_ struct{}, err error) {
 		silent, stopped = nil, nil
@@ -171,7 +171,7 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 
 // recoverExpired releases a batch of claims whose lease has expired, and reports whether there may be more. The lease is checked again
 // under the lock, because the claim may have been renewed or ended since.
-func (s *Store) recoverExpired(ctx context.Context, rec *store.Recovered) (more bool, err error) {
+func (s *engine) recoverExpired(ctx context.Context, rec *store.Recovered) (more bool, err error) {
 	ids, err := s.claimed(ctx, expiredClaims, s.offset.Load(), recoveryBatch)
 	if err != nil || len(ids) == 0 {
 		return false, err
@@ -196,7 +196,7 @@ func (s *Store) recoverExpired(ctx context.Context, rec *store.Recovered) (more 
 // releaseWork releases, in bounded transactions, what a process owns, and marks the process stopped. shutdown reports whether the process
 // shuts down. Otherwise, every transaction checks again that its heartbeat is old. It returns how many actors it skipped,
 // because other transactions had locked them.
-func (s *Store) releaseWork(ctx context.Context, id string, shutdown bool, stale time.Duration, rec *store.Recovered) (skipped int, err error) {
+func (s *engine) releaseWork(ctx context.Context, id string, shutdown bool, stale time.Duration, rec *store.Recovered) (skipped int, err error) {
 	last := ""
 	for more := true; more; {
 		ids, err := s.claimed(ctx, ownedInstances, id, last, recoveryBatch)

@@ -19,7 +19,7 @@ var (
 const forgetActors = 16
 
 // ForgetReports implements store.ReportForgetter.
-func (s *Store) ForgetReports(ctx context.Context, messages []store.Handled) (left []store.Handled, err error) {
+func (s *engine) ForgetReports(ctx context.Context, messages []store.Handled) (left []store.Handled, err error) {
 	reports := mailbox.ByInstance(messages)
 	for instances := range slices.Chunk(slices.Sorted(maps.Keys(reports)), forgetActors) {
 		var busy []store.Handled

@@ -26,7 +26,7 @@ var (
 )
 
 // ClaimQueue takes due effects of a queue with limits.
-func (s *Store) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
+func (s *engine) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
 	q.Clear()
 	if found, err := s.waiting(ctx, queueWaiting, q.Queue); err != nil || !found {
 		q.After = ""
@@ -189,7 +189,7 @@ func (w *work) startEffects(c *queue.Claim, ids []string, limits []*queue.Limit)
 }
 
 // StopPartition lets no effect of a partition start for a while.
-func (s *Store) StopPartition(ctx context.Context, name, partition string, d time.Duration) error {
+func (s *engine) StopPartition(ctx context.Context, name, partition string, d time.Duration) error {
 	return s.write(ctx, "stop a partition of queue "+name, func(w *work) error {
 		_, err := w.exec(queueStop, name, partition, s.offset.Load()+d.Microseconds())
 		return err
@@ -197,7 +197,7 @@ func (s *Store) StopPartition(ctx context.Context, name, partition string, d tim
 }
 
 // ForgetLimits deletes what limits nothing any more.
-func (s *Store) ForgetLimits(ctx context.Context, limit int) (n int, err error) {
+func (s *engine) ForgetLimits(ctx context.Context, limit int) (n int, err error) {
 	err = s.write(ctx, "forget limits of queues", func(w *work) error {
 		deleted, err := w.exec(queueLimitsForget, s.offset.Load(), limit)
 		n = int(deleted)

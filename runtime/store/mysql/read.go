@@ -26,7 +26,7 @@ const maxSnapshots = 5 * maxRows
 //
 // Each page reads snapshots, so a connection of the application keeps its settings, which saves two round trips. It gets the store's only if it
 // reads uncommitted rows or lacks autocommit, with which it could read from an old transaction, or leave one open.
-func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
+func (s *engine) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
 	return readWith(ctx, s, s.withAsIs, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
 		found, err := q.snapshots(keys)
 		if err == nil && len(found) == 0 && !s.own {
@@ -83,7 +83,7 @@ func (s *session) snapshots(keys []store.Key) (map[store.Key]actors.Snapshot, er
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.
-func (s *Store) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
+func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
 	return read(ctx, s, "read stamps", func(q *session) ([]actors.Progress, error) {
 		var args []any
 		for _, k := range keys {
@@ -108,7 +108,7 @@ func (s *Store) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress
 }
 
 // Message reads a message, and what a live one waits for.
-func (s *Store) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
+func (s *engine) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
 	found, err := read(ctx, s, "read message "+id, func(q *session) (foundMessage, error) { return q.message(id) })
 	return found.message, found.waiting, found.outcome, err
 }
@@ -143,7 +143,7 @@ func (r row) dueTime(i int) time.Time {
 }
 
 // Due returns when the earliest work of each kind is due.
-func (s *Store) Due(ctx context.Context, types, effects []string) (store.Due, error) {
+func (s *engine) Due(ctx context.Context, types, effects []string) (store.Due, error) {
 	return read(ctx, s, "look for due work", func(q *session) (d store.Due, err error) {
 		t, e := list(types), list(effects)
 		err = q.allText(s.texts.text(dueRead, len(t), len(e)), func(r row) error {
@@ -158,7 +158,7 @@ func (s *Store) Due(ctx context.Context, types, effects []string) (store.Due, er
 }
 
 // RemindersOf reads an instance's reminders.
-func (s *Store) RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error) {
+func (s *engine) RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error) {
 	return read(ctx, s, "read the schedule of instance "+instance, func(q *session) (reminders []actors.Reminder, err error) {
 		err = q.all(remindersOfRead, func(r row) error {
 			reminders = append(reminders, actors.Reminder{

@@ -46,11 +46,11 @@ var deletions = map[records.Statement]deletion{
 	"PresenceSweep": {"PresenceOfLease", declare("PresenceRemove")},
 }
 
-// recordsStore is embedded in Store.
+// recordsStore is embedded in engine.
 type recordsStore = records.Store
 
 // recordsDB implements records.Database.
-type recordsDB struct{ store *Store }
+type recordsDB struct{ store *engine }
 
 func (db recordsDB) Read(ctx context.Context, doing string, queries ...records.Query) ([][]records.Row, error) {
 	return read(ctx, db.store, doing, func(s *session) (results [][]records.Row, err error) {

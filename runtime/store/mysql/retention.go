@@ -13,7 +13,7 @@ import (
 var historyNeeded = declare("HistoryNeeded")
 
 // Forget deletes messages that are finished and that no outbox or unfinished run needs.
-func (s *Store) Forget(ctx context.Context, ids []string) (forgotten int, err error) {
+func (s *engine) Forget(ctx context.Context, ids []string) (forgotten int, err error) {
 	if len(ids) == 0 {
 		return 0, nil
 	}
@@ -24,7 +24,7 @@ func (s *Store) Forget(ctx context.Context, ids []string) (forgotten int, err er
 }
 
 // withoutRuns returns those of the finished messages that no unfinished run needs. What none needs now, none will need later.
-func (s *Store) withoutRuns(ctx context.Context, ids []string) ([]string, error) {
+func (s *engine) withoutRuns(ctx context.Context, ids []string) ([]string, error) {
 	return read(ctx, s, "look for unfinished runs", func(q *session) ([]string, error) {
 		needed := map[string]bool{}
 		err := q.each(historyNeeded, 1, values(ids), func(r row) error {
@@ -37,7 +37,7 @@ func (s *Store) withoutRuns(ctx context.Context, ids []string) ([]string, error)
 
 // Expire destroys those instances that have nothing to do and were not used for that long. It skips those that another transaction has
 // locked.
-func (s *Store) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
+func (s *engine) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
 	err = s.write(ctx, "expire actors", func(w *work) (err error) {
 		if err := w.lockInstances(instances); err != nil {
 			return err

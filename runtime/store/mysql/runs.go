@@ -41,7 +41,7 @@ func (w *work) saveRuns(c *mailbox.Changes) error {
 }
 
 // Terminate ends the unfinished run of an actor without its code.
-func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store.Outcome, err error) {
+func (s *engine) Terminate(ctx context.Context, k store.Key) (run string, o store.Outcome, err error) {
 	err = s.write(ctx, "terminate a run", func(w *work) error {
 		run, o = "", store.Missing
 		i, err := w.lockActor(k)
@@ -76,7 +76,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 }
 
 // RetryRun makes the message due now at which the run of an actor has failed.
-func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
+func (s *engine) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
 	err = s.write(ctx, "retry a run", func(w *work) error {
 		o = store.Missing
 		i, err := w.lockActor(k)

@@ -22,7 +22,7 @@ type querier interface {
 
 // session runs the store's statements for one operation on one goroutine, so it may keep that operation's ctx.
 type session struct {
-	store *Store
+	store *engine
 	q     querier
 	ctx   context.Context
 	bound []any

@@ -42,7 +42,7 @@ type driverConn interface {
 // ownConn is a connection of one of the store's own pools.
 type ownConn struct {
 	driverConn
-	store      *Store
+	store      *engine
 	id         int64 // in the server's list of connections; 0 if it is not there
 	generation int64 // of the pool when it was made
 }
@@ -132,7 +132,7 @@ func (s *session) examineSilence(ctx context.Context, suspicious sessionState, e
 }
 
 // sessionState returns what the server does for the connection of that number.
-func (s *Store) sessionState(ctx context.Context, id int64) sessionState {
+func (s *engine) sessionState(ctx context.Context, id int64) sessionState {
 	ctx, cancel := context.WithTimeout(ctx, silenceLimit)
 	defer cancel()
 	db := sql.OpenDB(s.connecting)
@@ -151,7 +151,7 @@ func (s *Store) sessionState(ctx context.Context, id int64) sessionState {
 
 // limitHandshake returns the ctx for making a connection. The driver limits only the dial, which a frozen server still accepts. The limit
 // follows the first connection, which has none, because some servers take seconds to look up a client's name.
-func (s *Store) limitHandshake(ctx context.Context) (context.Context, context.CancelFunc) {
+func (s *engine) limitHandshake(ctx context.Context) (context.Context, context.CancelFunc) {
 	first := time.Duration(s.firstConnect.Load())
 	if first == 0 {
 		return ctx, func() {}

@@ -9,7 +9,7 @@ var standbyWait = declare("StandbyWait")
 
 // AwaitsStandby implements store.Standby. Waiting commits can hold all connections of the pool, so it opens another if none is
 // free. After New it cannot, and waits for the application's pool.
-func (s *Store) AwaitsStandby(ctx context.Context) (waits bool) {
+func (s *engine) AwaitsStandby(ctx context.Context) (waits bool) {
 	if s.closed.Load() {
 		return false
 	}

@@ -29,21 +29,21 @@ var (
 )
 
 // CountersOf returns the names of the counters that follow a table, or its rows with one key value.
-func (s *Store) CountersOf(t store.Table, key string) []string {
+func (s *engine) CountersOf(t store.Table, key string) []string {
 	return tables.SHA256.Counters(t, key)
 }
 
 // Fingerprint returns the text by which ChangedKeys reports a key.
-func (s *Store) Fingerprint(t store.Table, key string) string {
+func (s *engine) Fingerprint(t store.Table, key string) string {
 	return tables.SHA256.Fingerprint(t, key)
 }
 
 // Counters reads counters and the clock.
-func (s *Store) Counters(ctx context.Context, names []string) (store.Counters, error) {
+func (s *engine) Counters(ctx context.Context, names []string) (store.Counters, error) {
 	return read(ctx, s, "read change counters", func(q *session) (store.Counters, error) { return s.readCounters(q, names) })
 }
 
-func (s *Store) readCounters(q *session, names []string) (store.Counters, error) {
+func (s *engine) readCounters(q *session, names []string) (store.Counters, error) {
 	args := list(names)
 	for len(args)&(len(args)-1) != 0 { // a power of two, so that there are few texts
 		args = append(args, args[0])
@@ -66,7 +66,7 @@ func (s *Store) readCounters(q *session, names []string) (store.Counters, error)
 
 // RowReaders returns how many calls of ReadRows may run at once. After New they use the application's pool. After Open they have
 // additional connections, on which the parameters of the DSN apply, such as parseTime.
-func (s *Store) RowReaders() int {
+func (s *engine) RowReaders() int {
 	if s.own {
 		return cmp.Or(s.cfg.QueryConnections, tables.ReadersBeside(s.cfg.Connections))
 	}
@@ -74,7 +74,7 @@ func (s *Store) RowReaders() int {
 }
 
 // openForApplication returns a pool for ReadRows or WriteRows, which connects when it is first used.
-func (s *Store) openForApplication(dsn string, size int) (*sql.DB, error) {
+func (s *engine) openForApplication(dsn string, size int) (*sql.DB, error) {
 	c, err := mysql.ParseDSN(dsn)
 	if err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (s *Store) openForApplication(dsn string, size int) (*sql.DB, error) {
 }
 
 // ReadRows reads counters and calls r.Read with a *sql.Tx, in one read-only snapshot.
-func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
+func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
 	if s.closed.Load() {
 		return result, errClosed
 	}
@@ -135,7 +135,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 }
 
 // MarkChanged counts a change in an application's transaction.
-func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
+func (s *engine) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -183,14 +183,14 @@ const mergeBatch = 100
 
 // MergeCounters combines the rows of ended sessions. It must not delete others: a session that writes its row while InnoDB purges it
 // gets a gap lock, and two such sessions deadlock.
-func (s *Store) MergeCounters(ctx context.Context) error {
+func (s *engine) MergeCounters(ctx context.Context) error {
 	if err := s.mergeTable(ctx, rowChanges); err != nil {
 		return err
 	}
 	return s.mergeTable(ctx, keyChanges)
 }
 
-func (s *Store) mergeTable(ctx context.Context, table counterTable) error {
+func (s *engine) mergeTable(ctx context.Context, table counterTable) error {
 	for source, id := "", int64(0); ; {
 		var batch, ended []row
 		err := s.with(ctx, func(q *session) (err error) {
@@ -212,7 +212,7 @@ func (s *Store) mergeTable(ctx context.Context, table counterTable) error {
 
 // ofEndedSessions returns those counter rows whose sessions have ended. The server lists only the user's own sessions, unless the user
 // has the PROCESS right. For other sessions, the error of EXPLAIN shows whether they exist.
-func (s *Store) ofEndedSessions(q *session, counters []row) (ended []row, err error) {
+func (s *engine) ofEndedSessions(q *session, counters []row) (ended []row, err error) {
 	listed, err := q.rows("SELECT id FROM information_schema.processlist")
 	if err != nil {
 		return nil, err

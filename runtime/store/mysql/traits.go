@@ -2,10 +2,8 @@ package mysql
 
 import "github.com/lockstep-go/lockstep/internal/store"
 
-var _ store.Store = (*Store)(nil)
-
 // Traits implements store.Store.
-func (s *Store) Traits() store.Traits {
+func (s *engine) Traits() store.Traits {
 	traits := store.Traits{DocumentBytes: s.packet - packetOverhead, DocumentSetting: "max_allowed_packet", Standby: s}
 	if !s.own {
 		traits.SharedPool = s.db.Stats().MaxOpenConnections

@@ -34,7 +34,7 @@ type work struct {
 	*mailbox.Batch
 
 	waits         bool // for actors that other transactions have locked, which are busy otherwise
-	assumesNewIDs bool // enqueues are not looked up by id; if the table refuses one, Store.flush tries again without this
+	assumesNewIDs bool // enqueues are not looked up by id; if the table refuses one, engine.flush tries again without this
 	autocommitOff bool // a commit action runs or has run, see ActionBegin
 
 	lentTo serverSession // in which that action runs
@@ -82,7 +82,7 @@ const tries = 6
 
 // attempts repeats f, which is a whole operation, after transient failures. It stops after a number of tries, or after the time that one
 // statement may take.
-func (s *Store) attempts(ctx context.Context, f func() error) error {
+func (s *engine) attempts(ctx context.Context, f func() error) error {
 	var err error
 	end := time.Now().Add(s.cfg.Limit)
 	for n := range tries {
@@ -107,7 +107,7 @@ func (s *Store) attempts(ctx context.Context, f func() error) error {
 
 // with runs f with exclusive use of one connection. The ctx bounds the wait for the connection, and does not cancel f. A connection of the
 // application is set up before and gets its own settings back.
-func (s *Store) with(ctx context.Context, f func(q *session) error) error {
+func (s *engine) with(ctx context.Context, f func(q *session) error) error {
 	return s.withAsIs(ctx, func(q *session) error {
 		if err := q.borrow(); err != nil {
 			return err
@@ -117,7 +117,7 @@ func (s *Store) with(ctx context.Context, f func(q *session) error) error {
 }
 
 // withAsIs is with, but leaves the application's settings on the connection unless f calls borrow.
-func (s *Store) withAsIs(ctx context.Context, f func(q *session) error) (err error) {
+func (s *engine) withAsIs(ctx context.Context, f func(q *session) error) (err error) {
 	if s.closed.Load() {
 		return errClosed
 	}
@@ -173,12 +173,12 @@ func retire(c *sql.Conn) {
 
 // write runs do in one transaction, and again after transient failures. The ctx bounds the wait for a connection and does not cancel the
 // transaction. If write returns an error, nothing was written, unless the error wraps store.ErrUnclear.
-func (s *Store) write(ctx context.Context, doing string, do func(w *work) error) error {
+func (s *engine) write(ctx context.Context, doing string, do func(w *work) error) error {
 	return s.writeTo(ctx, doing, nil, do)
 }
 
 // writeTo is write for messages to these actors, which may be missing.
-func (s *Store) writeTo(ctx context.Context, doing string, actors []store.Key, do func(w *work) error) error {
+func (s *engine) writeTo(ctx context.Context, doing string, actors []store.Key, do func(w *work) error) error {
 	err := s.attempts(ctx, func() error {
 		return s.with(ctx, func(q *session) error {
 			w := newWork(q)
@@ -193,7 +193,7 @@ func (s *Store) writeTo(ctx context.Context, doing string, actors []store.Key, d
 
 // writeRows runs do, which processes rows, in one transaction. If the server refuses one, it runs do again to process them one by one, so
 // that the others are processed.
-func (s *Store) writeRows(ctx context.Context, doing string, actors []store.Key, do func(w *work, oneByOne bool) error) error {
+func (s *engine) writeRows(ctx context.Context, doing string, actors []store.Key, do func(w *work, oneByOne bool) error) error {
 	err := s.writeTo(ctx, doing, actors, func(w *work) error { return do(w, false) })
 	if !refusesContent(err) {
 		return err
@@ -222,7 +222,7 @@ func retryBusy(ctx context.Context, limit time.Duration, f func() (busy bool, er
 	}
 }
 
-func (s *Store) transact(w *work, do func(w *work) error) error {
+func (s *engine) transact(w *work, do func(w *work) error) error {
 	q := w.session
 	defer func() {
 		if on, ok := q.q.(*sql.Conn); w.autocommitOff && !w.restoreAutocommit() && ok {
@@ -261,7 +261,7 @@ func commitError(err error) error {
 }
 
 // run runs do and rolls back the transaction if do panics.
-func (s *Store) run(w *work, do func(w *work) error) (err error) {
+func (s *engine) run(w *work, do func(w *work) error) (err error) {
 	done := false
 	defer func() {
 		if !done {
@@ -275,12 +275,12 @@ func (s *Store) run(w *work, do func(w *work) error) (err error) {
 
 // read runs f, which only reads. If the ctx ends, read returns at once, while the statement runs to its end so that its connection can be
 // used again.
-func read[T any](ctx context.Context, s *Store, doing string, f func(q *session) (T, error)) (T, error) {
+func read[T any](ctx context.Context, s *engine, doing string, f func(q *session) (T, error)) (T, error) {
 	return readWith(ctx, s, s.with, doing, f)
 }
 
-// readWith is read on a connection of Store.with or Store.withAsIs.
-func readWith[T any](ctx context.Context, s *Store, with func(context.Context, func(*session) error) error, doing string,
+// readWith is read on a connection of engine.with or engine.withAsIs.
+func readWith[T any](ctx context.Context, s *engine, with func(context.Context, func(*session) error) error, doing string,
 	f func(q *session) (T, error)) (T, error) {
 	type answer struct {
 		value T

@@ -20,13 +20,13 @@ var (
 )
 
 // TxTypes returns *sql.Tx.
-func (s *Store) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFor[*sql.Tx]()} }
+func (s *engine) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFor[*sql.Tx]()} }
 
 // WriteRows implements store.RowWriter. After New it uses the application's pool as it is. After Open it has up to Config.Connections
 // additional connections, on which the parameters of the DSN apply.
 //
 // If several repeats wait for a transaction that rolls back, InnoDB lets one continue and reports a deadlock to the others. They try again.
-func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (written store.Written, err error) {
+func (s *engine) WriteRows(ctx context.Context, rows store.RowsWrite) (written store.Written, err error) {
 	err = s.attempts(ctx, func() (err error) {
 		written, err = s.tryWriteRows(ctx, rows)
 		return err
@@ -37,7 +37,7 @@ func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (written st
 	return written, nil
 }
 
-func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
+func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
 	if s.closed.Load() {
 		return store.Written{}, errClosed
 	}

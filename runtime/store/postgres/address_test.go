@@ -108,9 +108,9 @@ func TestHintsArriveWhateverHooksThePoolHas(t *testing.T) {
 	var received atomic.Bool
 	ended := make(chan error)
 	go func() {
-		ended <- s.Listen(t.Context(), func(from string, _ []bus.Hint) {
+		ended <- s.Traits().Bus.Listen(t.Context(), func(from string, _ []bus.Hint) {
 			if from == "" { // it has connected
-				s.Publish("other", bus.Hint{Kind: bus.Missed})
+				s.Traits().Bus.Publish("other", bus.Hint{Kind: bus.Missed})
 			} else {
 				received.Store(true)
 			}

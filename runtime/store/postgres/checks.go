@@ -13,7 +13,7 @@ WHERE NOT i.indisvalid AND c.relkind = 'i' AND pg_table_is_visible(i.indrelid) A
 	WHERE b.datname = current_database() AND l.relation = i.indrelid)`
 
 // indexProblems finds what an interrupted or failed CREATE INDEX CONCURRENTLY has left. IF NOT EXISTS takes such an index for complete.
-func (s *Store) indexProblems(ctx context.Context) (problems []string, err error) {
+func (s *engine) indexProblems(ctx context.Context) (problems []string, err error) {
 	var indexes []string
 	if err := (catalog{s}).query(ctx, asTexts(invalidIndexes), nil, &indexes); err != nil {
 		return nil, err

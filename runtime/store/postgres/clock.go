@@ -10,7 +10,7 @@ import (
 var setBack = []statement{declare("ReadySetBack"), declare("EffectsSetBack"), declare("SendsSetBack")}
 
 // ClockSetBack makes work due now if it was due at before, the last reading of a clock that has since been set back.
-func (s *Store) ClockSetBack(ctx context.Context, before time.Time) error {
+func (s *engine) ClockSetBack(ctx context.Context, before time.Time) error {
 	return s.transact(ctx, "follow a clock that was set back", lockTimeout, func(w *work) error {
 		w.clock(&w.Now)
 		if err := w.sync(); err != nil {

@@ -26,7 +26,7 @@ var (
 var errUnconfirmed = fmt.Errorf("%w: its wait for the synchronous standby was cancelled", store.ErrUnclear)
 
 // ConfirmMessage implements store.Standby.
-func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
+func (s *engine) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
 	var found foundMessage
 	done := make(chan error, 1)
 	go func() { done <- s.confirmMessage(ctx, id, &found) }()
@@ -40,7 +40,7 @@ func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, s
 
 // confirmMessage reads the message in the transaction that confirms it, because two transactions may reach different servers. The first
 // read also works on a server that accepts no writes.
-func (s *Store) confirmMessage(ctx context.Context, id string, found *foundMessage) error {
+func (s *engine) confirmMessage(ctx context.Context, id string, found *foundMessage) error {
 	hasStandby := false
 	err := s.read(ctx, "read message "+id, func(p *pipe) {
 		p.message(id, found)
@@ -57,7 +57,7 @@ func (s *Store) confirmMessage(ctx context.Context, id string, found *foundMessa
 }
 
 // ConfirmRun implements store.Standby.
-func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
+func (s *engine) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
 	var found foundRun
 	done := make(chan error, 1)
 	go func() { done <- s.confirmRun(ctx, k, &found) }()
@@ -76,7 +76,7 @@ type foundRun struct {
 }
 
 // confirmRun is like confirmMessage. It asks for the standby first, because a later answer could be that of a promoted server.
-func (s *Store) confirmRun(ctx context.Context, k store.Key, found *foundRun) error {
+func (s *engine) confirmRun(ctx context.Context, k store.Key, found *foundRun) error {
 	hasStandby := false
 	err := s.read(ctx, "confirm a run", func(p *pipe) {
 		p.query(standbyRead, func(rows pgx.Rows) error { return rows.Scan(&hasStandby) })

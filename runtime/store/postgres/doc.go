@@ -1,6 +1,9 @@
 // Package postgres keeps a runtime's actors in PostgreSQL 15 or newer, natively on pgx: any number of processes on any
 // number of hosts may share a database.
 //
+// [Open] and [New] return a [Store] for runtime.Open. [Tx] adapts a transaction for TellTx, and [Action] makes the executor of a commit action.
+// [WithSQL] turns a pgx.Tx into a *sql.Tx.
+//
 //	db, err := postgres.Open(ctx, "postgres://shop@db.internal/shop")
 //	if err != nil {
 //		return err
@@ -36,7 +39,7 @@
 //
 // # Errors
 //
-// The store returns the errors of package store, *Pooler, *ServerTooOld and *ForeignSchema. Warnings are of type *WeakCommit.
+// The store returns the errors of package store, *Pooler, *ServerTooOld and *ForeignSchema.
 // An error of pgx is wrapped in the matching error of package store, if there is one.
 //
 // # Failover
@@ -46,13 +49,13 @@
 // also if the pool is the application's. The store gives up a connection only if a server says that it is not working on the statement.
 // It asks all hosts at once.
 //
-// With a synchronous standby, the store acknowledges only what the standby has: see store.Confirmer.
+// With a synchronous standby, the store acknowledges only what the standby has.
 //
 // An asynchronous standby loses the acknowledged commits that it had not received. The new server may then list messages as claimed by a process
 // that has finished them. That process releases them, after a retried flush or within 5 s, and their turns run again.
 //
 // # Lifecycle
 //
-// Open and New start no goroutine. A short-lived goroutine sends notifications, and Close waits for it. Listen runs on its
-// caller's goroutine, uses its own connection outside the pool, and ends with its ctx.
+// Open and New start no goroutine. A short-lived goroutine sends notifications, and Close waits for it. A running runtime
+// listens for them on a connection outside the pool.
 package postgres

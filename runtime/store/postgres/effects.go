@@ -22,7 +22,7 @@ var (
 )
 
 // ClaimEffects takes due effects of each name, counting the attempt.
-func (s *Store) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) (taken []store.Effect, err error) {
+func (s *engine) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) (taken []store.Effect, err error) {
 	names, most := []string{}, []int{}
 	for name, n := range slots {
 		names, most = append(names, name), append(most, n)
@@ -50,7 +50,7 @@ func readEffect(rows pgx.Rows) (e store.Effect, err error) {
 }
 
 // RenewEffects extends the leases of effects that the owner is running.
-func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
+func (s *engine) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -77,7 +77,7 @@ func (w *work) saveEffects(c *mailbox.Changes) {
 }
 
 // FailedEffects reads effects that were given up, in the order in which they failed.
-func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) (list []store.FailedEffect, err error) {
+func (s *engine) FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) (list []store.FailedEffect, err error) {
 	err = s.read(ctx, "list failed effects", func(p *pipe) {
 		list = nil
 		p.query(effectsFailed, func(rows pgx.Rows) error {
@@ -94,7 +94,7 @@ func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time
 }
 
 // Effects reads the progress of effects.
-func (s *Store) Effects(ctx context.Context, ids []string) (found []store.EffectProgress, err error) {
+func (s *engine) Effects(ctx context.Context, ids []string) (found []store.EffectProgress, err error) {
 	err = s.read(ctx, "read effects", func(p *pipe) {
 		found = nil
 		p.query(effectsRead, func(rows pgx.Rows) error {
@@ -110,7 +110,7 @@ func (s *Store) Effects(ctx context.Context, ids []string) (found []store.Effect
 }
 
 // RetryEffect makes an effect that was given up due now.
-func (s *Store) RetryEffect(ctx context.Context, id string) (e store.Effect, o store.Outcome, err error) {
+func (s *engine) RetryEffect(ctx context.Context, id string) (e store.Effect, o store.Outcome, err error) {
 	err = s.single(ctx, "retry effect "+id, func(p *pipe) {
 		e, o = store.Effect{}, store.Missing
 		p.query(effectRead, func(rows pgx.Rows) error {

@@ -26,7 +26,7 @@ func Tx(tx pgx.Tx) actors.Tx { return transaction{tx} }
 // EnqueueTx stores a message inside an application's transaction. It waits for any transaction that has locked the actor. The
 // error is actors.ErrForeignTransaction for a transaction of another database. Whatever the error, the transaction can
 // continue, unless its connection broke.
-func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -52,7 +52,7 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	return translate("enqueue in a transaction", err)
 }
 
-func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {
+func (s *engine) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {
 	claim := e.Claim
 	e.Claim = nil
 	defer func() { e.Claim = claim }()

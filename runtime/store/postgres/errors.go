@@ -22,10 +22,10 @@ func (e *Pooler) Error() string {
 		"set default_query_exec_mode=exec (or simple_protocol), or Config.KeepsStatements if the proxy keeps prepared statements", e.Mode)
 }
 
-// WeakCommit is a warning: the server acknowledges commits that a power cut may lose, or a failover to its synchronous standby.
-type WeakCommit struct{ Setting, Value string }
+// weakCommit is a warning: the server acknowledges commits that a power cut may lose, or a failover to its synchronous standby.
+type weakCommit struct{ Setting, Value string }
 
-func (e *WeakCommit) Error() string {
+func (e *weakCommit) Error() string {
 	if e.Value == "local" {
 		return fmt.Sprintf(`%s is "local": commits do not wait for the synchronous standby, so a failover may lose one that was acknowledged; `+
 			`set it to "on" in the server, the database, the role and the DSN`, e.Setting)
@@ -44,7 +44,7 @@ func (e *ForeignSchema) Error() string {
 type ServerTooOld struct{ Version int }
 
 func (e *ServerTooOld) Error() string {
-	return fmt.Sprintf("the server has version %d, and 140000 (14.0) is the oldest supported", e.Version)
+	return fmt.Sprintf("the server has version %d, and 150000 (15.0) is the oldest supported", e.Version)
 }
 
 var errClosed = errors.New("the store is closed")
@@ -58,7 +58,7 @@ func code(err error) string {
 }
 
 // constraint returns the name of the violated unique constraint, without the prefix, or "".
-func (s *Store) constraint(err error) string {
+func (s *engine) constraint(err error) string {
 	if e, ok := errors.AsType[*pgconn.PgError](err); ok && e.Code == "23505" {
 		return strings.TrimPrefix(e.ConstraintName, s.cfg.Prefix)
 	}
@@ -66,7 +66,7 @@ func (s *Store) constraint(err error) string {
 }
 
 // raced reports whether err means that a concurrent transaction inserted the same key first. A retry sees that row.
-func (s *Store) raced(err error) bool {
+func (s *engine) raced(err error) bool {
 	switch s.constraint(err) {
 	case "instances_actor", "messages_pkey", "messages_sequence", "messages_key":
 		return true

@@ -550,7 +550,7 @@ func TestOldestTransactionIsNamed(t *testing.T) {
 	c := session(t)
 	mustExec(t, c, "BEGIN ISOLATION LEVEL REPEATABLE READ")
 	mustExec(t, c, "SELECT 1")
-	who, open, err := o.OldestTransaction(t.Context())
+	who, open, err := o.Traits().Sessions.OldestTransaction(t.Context())
 	if err != nil || who == "" || open <= 0 {
 		t.Errorf("got %q, open for %v, %v", who, open, err)
 	}

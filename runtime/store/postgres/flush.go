@@ -31,7 +31,7 @@ const (
 // Flush is the group commit: one transaction of two round trips whatever its size, one if all its instances are remembered and
 // unchanged, three if it has scans beside other items. If the database refuses an item for its content, the flush is written in
 // parts, within one transaction, so that only this item is refused.
-func (s *Store) Flush(ctx context.Context, f *store.Flush) (err error) {
+func (s *engine) Flush(ctx context.Context, f *store.Flush) (err error) {
 	if f.Empty() {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (s *Store) Flush(ctx context.Context, f *store.Flush) (err error) {
 }
 
 // flush writes all items, in parts if the database refuses one of them.
-func (s *Store) flush(ctx context.Context, f *store.Flush, how statement, timeout time.Duration) error {
+func (s *engine) flush(ctx context.Context, f *store.Flush, how statement, timeout time.Duration) error {
 	err := s.transact(ctx, "flush", timeout, func(w *work) error { return w.flush(f, how) })
 	if !refusesContent(err) || len(f.Commits) == 1 && f.Commits[0].Action != nil {
 		return err
@@ -73,7 +73,7 @@ func (s *Store) flush(ctx context.Context, f *store.Flush, how statement, timeou
 }
 
 // flushBusy writes a flush of which other transactions have locked every instance: usually another process is about to commit.
-func (s *Store) flushBusy(ctx context.Context, f *store.Flush) error {
+func (s *engine) flushBusy(ctx context.Context, f *store.Flush) error {
 	if time.Now().UnixNano() < s.waitAgain.Load() && s.flushes.Load() == 1 {
 		sleep(ctx, busyPause)
 		return nil

@@ -27,7 +27,7 @@ var (
 )
 
 // Pause pauses or resumes an actor. A paused actor cannot be claimed.
-func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
+func (s *engine) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
 	err = s.transact(ctx, "pause an actor", lockTimeout, func(w *work) error {
 		o, err = w.pause(k, paused)
 		return err
@@ -53,7 +53,7 @@ func (w *work) pause(k store.Key, paused bool) (store.Outcome, error) {
 }
 
 // Destroy deletes an actor's instance and its pending work. Sweep deletes its history later.
-func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
+func (s *engine) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
 	err = s.transact(ctx, "destroy an actor", lockTimeout, func(w *work) error {
 		d = store.Destroyed{}
 		var waited []*mailbox.Message
@@ -101,7 +101,7 @@ func (w *work) destroy(instances ...string) {
 }
 
 // Sweep deletes up to limit rows of the history of destroyed instances.
-func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
+func (s *engine) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	for more := true; more && swept == 0; {
 		err = s.transact(ctx, "sweep", lockTimeout, func(w *work) error {
 			swept = 0
@@ -135,7 +135,7 @@ func scanDeadLetter(rows pgx.Rows) (d store.DeadLetter, err error) {
 }
 
 // DeadLetters reads the newest dead letters.
-func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLetter, err error) {
+func (s *engine) DeadLetters(ctx context.Context, limit int) (list []store.DeadLetter, err error) {
 	err = s.read(ctx, "list dead letters", func(p *pipe) {
 		p.query(deadLettersRead, func(rows pgx.Rows) error {
 			d, err := scanDeadLetter(rows)
@@ -147,7 +147,7 @@ func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLe
 }
 
 // Retry appends a dead letter to its mailbox as a new message, at most once. The idempotency key stays with the old message.
-func (s *Store) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
+func (s *engine) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
 	err = s.transact(ctx, "retry dead letter "+id, lockTimeout, func(w *work) error {
 		m, o, err = w.retry(id, newID, mailboxCap)
 		return err

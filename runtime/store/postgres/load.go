@@ -73,7 +73,7 @@ func (w *work) lockNew(how statement, actors []store.Key) {
 }
 
 // lockNumber is the advisory lock that stands for the name of an actor of this store's tables.
-func (s *Store) lockNumber(k store.Key) int64 {
+func (s *engine) lockNumber(k store.Key) int64 {
 	h := fnv.New64a()
 	fmt.Fprintf(h, "%s/%s/%s", s.database, k.Type, k.ID)
 	return int64(h.Sum64())

@@ -25,7 +25,7 @@ var sessionNumber = declare("SessionNumber")
 
 // lentSession is the session whose transaction application code gets. It implements writes.LockFinder.
 type lentSession struct {
-	store *Store
+	store *engine
 	pid   int32
 }
 

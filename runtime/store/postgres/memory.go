@@ -217,7 +217,7 @@ var (
 )
 
 // flushRemembered writes a flush in one round trip, if the store remembers its instances. If it returns false, nothing was written.
-func (s *Store) flushRemembered(ctx context.Context, f *store.Flush) (done bool, err error) {
+func (s *engine) flushRemembered(ctx context.Context, f *store.Flush) (done bool, err error) {
 	if d := s.memory.findUnclear(f); d != nil {
 		return s.settle(ctx, d)
 	}

@@ -41,7 +41,7 @@ SELECT t.relname, x.relname, 'index' FROM t JOIN pg_catalog.pg_index i ON i.indr
 )
 
 // migrate brings the database to the schema of this build, or refuses it.
-func (s *Store) migrate(ctx context.Context) error {
+func (s *engine) migrate(ctx context.Context) error {
 	err := s.withConn(ctx, true, func(_ context.Context, c *pgxpool.Conn) (err error) { // an upgrade may take longer than Config.Limit
 		s.database, err = schema.Ensure(ctx, &schemaConn{store: s, conn: c.Conn()}, schema.Dialect{
 			Files: schemaFiles, Identity: identity, Tables: tablePrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger, NoUpgrade: s.cfg.NoUpgrade,
@@ -62,7 +62,7 @@ type querier interface {
 }
 
 // queryRow reads one row. The statement is not prepared, because the schema may be about to change.
-func (s *Store) queryRow(ctx context.Context, q querier, text string, args []any, into ...any) error {
+func (s *engine) queryRow(ctx context.Context, q querier, text string, args []any, into ...any) error {
 	rows, err := q.Query(ctx, text, append([]any{pgx.QueryExecModeExec}, args...)...)
 	if err != nil {
 		return err
@@ -71,11 +71,11 @@ func (s *Store) queryRow(ctx context.Context, q querier, text string, args []any
 	return err
 }
 
-func (s *Store) text(t string) string { return qualify(t, s.cfg.Schema, s.cfg.Prefix) }
+func (s *engine) text(t string) string { return qualify(t, s.cfg.Schema, s.cfg.Prefix) }
 
 // schemaConn is a schema.Conn and a schema.StepRunner. It prepares no statement.
 type schemaConn struct {
-	store *Store
+	store *engine
 	conn  *pgx.Conn
 }
 

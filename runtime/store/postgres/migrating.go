@@ -15,7 +15,7 @@ WHERE l.locktype = 'advisory' AND l.granted AND l.objsubid = 1 AND (l.classid::b
 	AND a.datname = current_database() LIMIT 1`
 
 // FindMigration implements store.Sessions.
-func (s *Store) FindMigration(ctx context.Context) (*migrating.Status, error) {
+func (s *engine) FindMigration(ctx context.Context) (*migrating.Status, error) {
 	var comment string
 	err := catalog{s}.query(ctx, statementOfLockHolder, []any{migrating.Lock}, &comment)
 	if errors.Is(err, pgx.ErrNoRows) {

@@ -16,15 +16,15 @@ import (
 
 var notifySend = declare("Notify")
 
-// Publish queues hints to be sent by NOTIFY, outside of any transaction of the store (package bus).
-func (s *Store) Publish(from string, hints ...bus.Hint) {
+// Publish queues hints to be sent by NOTIFY, outside of any transaction of the store.
+func (s *engine) Publish(from string, hints ...bus.Hint) {
 	if !s.cfg.NoNotify {
 		s.gatherer.Publish(from, hints...)
 	}
 }
 
 // notify sends one notification. Stats does not count it, because it is not part of a store operation.
-func (s *Store) notify(ctx context.Context, packet []byte) error {
+func (s *engine) notify(ctx context.Context, packet []byte) error {
 	return s.pool.AcquireFunc(ctx, func(c *pgxpool.Conn) error {
 		b := &pgx.Batch{}
 		b.Queue(s.texts[notifySend], s.channel(), string(packet))
@@ -33,7 +33,7 @@ func (s *Store) notify(ctx context.Context, packet []byte) error {
 }
 
 // channel returns the channel that the processes of one schema and prefix listen to, within the 63 bytes of a name.
-func (s *Store) channel() string {
+func (s *engine) channel() string {
 	sum := sha256.Sum256([]byte(s.database + "." + s.cfg.Schema + "." + s.cfg.Prefix))
 	return "lockstep_" + hex.EncodeToString(sum[:12])
 }
@@ -41,7 +41,7 @@ func (s *Store) channel() string {
 // Listen calls receive with published hints, and with a Missed hint each time it has connected. It returns nil when ctx ends.
 // It uses its own connection outside the pool, pings it every few seconds, and reconnects if that fails. Behind a proxy or with
 // Config.NoNotify, it only waits for ctx, and polling finds the work later. receive must not block.
-func (s *Store) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
+func (s *engine) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	if s.cfg.NoNotify {
 		<-ctx.Done()
 		return nil
@@ -59,7 +59,7 @@ func (s *Store) Listen(ctx context.Context, receive func(from string, hints []bu
 var errProxied = errors.New("there is a proxy")
 
 // listen receives notifications on one connection until it fails or ctx ends.
-func (s *Store) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
+func (s *engine) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	connecting, cancel := context.WithTimeout(ctx, bus.Timeout)
 	defer cancel()
 	cfg, err := s.connConfig(connecting)
@@ -107,7 +107,7 @@ func (s *Store) listen(ctx context.Context, receive func(from string, hints []bu
 }
 
 // ping checks that the server answers on the listener's connection.
-func (s *Store) ping(ctx context.Context, conn *pgx.Conn) error {
+func (s *engine) ping(ctx context.Context, conn *pgx.Conn) error {
 	limited, cancel := context.WithTimeout(ctx, bus.Timeout)
 	defer cancel()
 	return conn.Ping(limited)

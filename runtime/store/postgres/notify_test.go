@@ -76,7 +76,7 @@ func TestOtherProcessesAreNotifiedAtOnce(t *testing.T) {
 // D38, R32: a listener whose backend is killed reconnects and delivers one Missed hint; no commit fails.
 func TestKilledListenerReconnects(t *testing.T) {
 	o := openNew(t, asyncCommit)
-	listener := bustest.Listen(t, o.Store)
+	listener := bustest.Listen(t, o.Traits().Bus)
 	c := session(t)
 	for round := range 3 {
 		for _, pid := range listeners(t, c) {
@@ -102,11 +102,11 @@ func TestBus(t *testing.T) {
 				open(t, dsn(t, asyncCommit), postgres.Config{Schema: schemas[channel]})
 			}
 			if server == "" {
-				return open(t, dsn(t, asyncCommit), postgres.Config{Schema: schemas[channel]})
+				return open(t, dsn(t, asyncCommit), postgres.Config{Schema: schemas[channel]}).Traits().Bus
 			}
 			_, port, _ := net.SplitHostPort(server)
 			through := fmt.Sprintf("host=127.0.0.1 port=%s user=%s dbname=%s sslmode=disable %s", port, cfg.User, cfg.Database, password(cfg.Password))
-			return open(t, through, postgres.Config{Schema: schemas[channel]})
+			return open(t, through, postgres.Config{Schema: schemas[channel]}).Traits().Bus
 		},
 	})
 }

@@ -83,11 +83,8 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(problems...)
 }
 
-// Store implements store.Store. It is safe for concurrent use.
-//
-// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder], [store.FailureFinder] and
-// [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
-type Store struct {
+// engine implements store.Store. It is safe for concurrent use.
+type engine struct {
 	recordsStore
 
 	cfg   Config
@@ -142,7 +139,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 		return nil
 	}
 	pc.ConnConfig.OnNotice = noteInterruptedWait
-	s := &Store{own: true, template: pc}
+	s := &engine{own: true, template: pc}
 	failover(pc, s.resetPools)
 	if s.pool, err = pgxpool.NewWithConfig(ctx, pc); err != nil {
 		return nil, fmt.Errorf("open PostgreSQL: %w", err)
@@ -151,27 +148,27 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 		s.pool.Close()
 		return nil, pgaddress.HidePassword(err, dsn, pc)
 	}
-	return s, nil
+	return newStore(s), nil
 }
 
 // New opens a store on the pool of an application. The pool keeps its settings, in whichever execution mode of pgx, and stays
 // open when the store is closed. While the application has all of its connections in use, the store opens an extra connection
 // for its writes, so that leases do not expire while handlers wait for the pool. The error is a *Pooler if the pool's mode
-// cannot work through a proxy, a *ServerTooOld below version 14, and a *ForeignSchema if the tables belong to another program.
-// It wraps store.ErrSchemaTooNew if they have a later format. Tables of an earlier format are upgraded, see docs/reference/upgrading-older.md; only ctx
+// cannot work through a proxy, a *ServerTooOld below version 15, and a *ForeignSchema if the tables belong to another program.
+// It wraps store.ErrSchemaTooNew if they have a later format. Tables of an earlier format are upgraded, see docs/reference/upgrading.md; only ctx
 // limits how long that takes. The caller closes the store, and after it the pool.
 func New(ctx context.Context, pool *pgxpool.Pool, cfg Config) (*Store, error) {
-	s := &Store{pool: pool, template: pool.Config()}
+	s := &engine{pool: pool, template: pool.Config()}
 	preferLastHost(s.template)
 	limitCleanup(s.template)
 	if err := s.prepare(ctx, cfg); err != nil {
 		return nil, err
 	}
-	return s, nil
+	return newStore(s), nil
 }
 
 // prepare completes a store that has its pool. It checks the server and installs the schema.
-func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
+func (s *engine) prepare(ctx context.Context, cfg Config) (err error) {
 	if s.cfg, err = cfg.complete(); err != nil {
 		return fmt.Errorf("open PostgreSQL: %w", err)
 	}
@@ -198,7 +195,7 @@ const serverInfo = `SELECT current_setting('server_version_num'), coalesce(curre
 	current_setting('synchronous_commit'), current_setting('fsync'), current_setting('synchronous_standby_names') <> ''`
 
 // checkServer checks the server's version and durability settings, detects a proxy, and sets the default schema.
-func (s *Store) checkServer(ctx context.Context) error {
+func (s *engine) checkServer(ctx context.Context) error {
 	return s.withConn(ctx, false, func(ctx context.Context, c *pgxpool.Conn) error {
 		mode := c.Conn().Config().DefaultQueryExecMode
 		var number, schema, commit, fsync string
@@ -209,7 +206,7 @@ func (s *Store) checkServer(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if version, _ := strconv.Atoi(number); version < 140000 {
+		if version, _ := strconv.Atoi(number); version < 150000 {
 			return &ServerTooOld{version}
 		}
 		if s.cfg.Schema == "" {
@@ -223,17 +220,17 @@ func (s *Store) checkServer(ctx context.Context) error {
 			return &Pooler{mode.String()}
 		}
 		if commit == "off" || commit == "local" && hasStandby { // without a standby, local is the same as on
-			s.warnings = append(s.warnings, &WeakCommit{"synchronous_commit", commit})
+			s.warnings = append(s.warnings, &weakCommit{"synchronous_commit", commit})
 		}
 		if fsync == "off" {
-			s.warnings = append(s.warnings, &WeakCommit{"fsync", fsync})
+			s.warnings = append(s.warnings, &weakCommit{"fsync", fsync})
 		}
 		return nil
 	})
 }
 
-// Close waits for hints that are on their way and closes the pool, if Open made it. Later calls fail. A second Close does nothing.
-func (s *Store) Close() error {
+// Close implements Store.Close.
+func (s *engine) Close() error {
 	if s.closed.Swap(true) {
 		return nil
 	}
@@ -248,26 +245,26 @@ func (s *Store) Close() error {
 }
 
 // Dialect returns "postgres".
-func (s *Store) Dialect() string { return "postgres" }
+func (s *engine) Dialect() string { return "postgres" }
 
 // Now returns the database's time.
-func (s *Store) Now(ctx context.Context) (time.Time, error) {
+func (s *engine) Now(ctx context.Context) (time.Time, error) {
 	var now int64
 	err := s.read(ctx, "read the clock", func(p *pipe) { p.clock(&now) })
 	return mailbox.Time(now), err
 }
 
 // Offset moves the clock as this store sees it. It is for tests only.
-func (s *Store) Offset(d time.Duration) {
+func (s *engine) Offset(d time.Duration) {
 	if by := d.Microseconds(); s.offset.Swap(by) != by {
 		s.memory.forgetClock()
 	}
 }
 
 // Stats counts what went to the database since it was opened; BEGIN and COMMIT are statements too.
-func (s *Store) Stats() store.Stats {
+func (s *engine) Stats() store.Stats {
 	return store.Stats{Statements: s.statements.Load(), Commits: s.commits.Load()}
 }
 
 // Changes returns -1, because Listen reports the commits of other processes.
-func (s *Store) Changes(context.Context) (int64, error) { return -1, nil }
+func (s *engine) Changes(context.Context) (int64, error) { return -1, nil }

@@ -1,4 +1,4 @@
 package postgres
 
-// Warnings returns a *WeakCommit for each setting that weakened durability when the store was opened.
-func (s *Store) Warnings() []error { return s.warnings }
+// Warnings returns a *weakCommit for each setting that weakened durability when the store was opened.
+func (s *engine) Warnings() []error { return s.warnings }

@@ -22,12 +22,12 @@ var (
 )
 
 // Deliver moves staged messages into the mailboxes of their targets.
-func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)
 }
 
 // DeliverExcept implements store.JobStore.
-func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	var d *mailbox.Delivery
 	err := s.transactRows(ctx, "deliver sends", func(w *work, oneByOne bool) error {
 		d = &mailbox.Delivery{Cap: mailboxCap, Backoff: backoff}
@@ -116,12 +116,12 @@ func (w *work) saveDelivery(d *mailbox.Delivery) {
 }
 
 // FireReminders enqueues due occurrences and advances their reminders.
-func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	return s.FireRemindersExcept(ctx, nil, limit, mailboxCap, maxAttempts, backoff)
 }
 
 // FireRemindersExcept implements store.JobStore.
-func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	var f *mailbox.Firing
 	err := s.transactRows(ctx, "fire reminders", func(w *work, oneByOne bool) error {
 		f = &mailbox.Firing{Limit: limit, Cap: mailboxCap, Attempts: maxAttempts, Backoff: backoff}
@@ -192,7 +192,7 @@ func (w *work) advanceReminders(due []*mailbox.Occurrence) {
 }
 
 // TakeBroadcasts takes over broadcasts that their process did not deliver within age.
-func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
+func (s *engine) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
 	err = s.single(ctx, "take over broadcasts", func(p *pipe) {
 		taken = nil
 		p.query(broadcastsTake, func(rows pgx.Rows) error {

@@ -43,9 +43,9 @@ func TestStoreWorksBehindATransactionPooler(t *testing.T) {
 	})
 	t.Run("listen", func(t *testing.T) { // notifications would go to whichever client has the server connection
 		o := open(t, proxy+" default_query_exec_mode=exec", postgres.Config{Schema: newSchema()})
-		listener := bustest.Start(t, o.Store)
+		listener := bustest.Start(t, o.Traits().Bus)
 		other := open(t, dsn(t, asyncCommit), o.cfg)
-		other.Publish("other", bus.Hint{Kind: bus.Sends})
+		other.Traits().Bus.Publish("other", bus.Hint{Kind: bus.Sends})
 		time.Sleep(200 * time.Millisecond)
 		if n := listener.Missed() + listener.Packets(); n != 0 {
 			t.Errorf("woken %d times through the proxy: is there one?", n)

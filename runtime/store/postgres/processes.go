@@ -36,7 +36,7 @@ const (
 )
 
 // Register writes the process's row. Only its heartbeat shows that it is alive, because no pooled session lasts as long as the process.
-func (s *Store) Register(ctx context.Context, p store.Process) error {
+func (s *engine) Register(ctx context.Context, p store.Process) error {
 	state := p.State
 	if state == "" {
 		state = "running"
@@ -52,7 +52,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 }
 
 // Beat records a heartbeat of the process.
-func (s *Store) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
+func (s *engine) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
 	n := 0
 	err := s.single(ctx, "beat of process "+id, func(p *pipe) {
 		p.add(commitLocally, nil)
@@ -65,7 +65,7 @@ func (s *Store) Beat(ctx context.Context, id, state string) (store.Outcome, erro
 }
 
 // Processes reads the registry.
-func (s *Store) Processes(ctx context.Context) (list []store.Process, err error) {
+func (s *engine) Processes(ctx context.Context) (list []store.Process, err error) {
 	err = s.read(ctx, "list processes", func(q *pipe) {
 		q.query(processList, func(rows pgx.Rows) error {
 			var p store.Process
@@ -80,7 +80,7 @@ func (s *Store) Processes(ctx context.Context) (list []store.Process, err error)
 }
 
 // Claims returns the leases of a process.
-func (s *Store) Claims(ctx context.Context, owner string) (list []store.Fence, err error) {
+func (s *engine) Claims(ctx context.Context, owner string) (list []store.Fence, err error) {
 	err = s.read(ctx, "list the claims of process "+owner, func(p *pipe) {
 		p.query(claimsRead, func(rows pgx.Rows) error {
 			f := store.Fence{Owner: owner}
@@ -93,7 +93,7 @@ func (s *Store) Claims(ctx context.Context, owner string) (list []store.Fence, e
 }
 
 // Leave releases everything that the process still owns, without counting an attempt, and marks it stopped.
-func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err error) {
+func (s *engine) Leave(ctx context.Context, id string) (rec store.Recovered, err error) {
 	left, err := s.releaseWork(ctx, id, nil, &rec)
 	if err == nil && left > 0 {
 		err = &store.LeftBehind{Actors: left}
@@ -105,7 +105,7 @@ func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err 
 const activeFor = 2 * time.Second
 
 // Recover releases what processes own whose beat is older than stale, and claims whose lease has expired.
-func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
+func (s *engine) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
 	var suspects []string
 	err = s.read(ctx, "list processes", func(p *pipe) {
 		p.query(processSuspects, func(rows pgx.Rows) error {
@@ -152,7 +152,7 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 // process's row and checks again that its beat is older than stale. If stale is nil, the process shuts down, and its beat does
 // not matter. Actors that other transactions have locked are tried again for a moment. It returns how many were left. A process
 // that shuts down is marked stopped nevertheless. For a dead one, the next recovery continues.
-func (s *Store) releaseWork(ctx context.Context, id string, stale *time.Duration, rec *store.Recovered) (left int, err error) {
+func (s *engine) releaseWork(ctx context.Context, id string, stale *time.Duration, rec *store.Recovered) (left int, err error) {
 	const tries = 10
 	for try := 1; try <= tries; {
 		var part store.Recovered

@@ -9,7 +9,7 @@ import (
 var reportsForget = declare("ReportsForget")
 
 // ForgetReports implements store.ReportForgetter. It locks no actor, because an index finds the messages that stay.
-func (s *Store) ForgetReports(ctx context.Context, messages []store.Handled) (left []store.Handled, err error) {
+func (s *engine) ForgetReports(ctx context.Context, messages []store.Handled) (left []store.Handled, err error) {
 	err = s.transact(ctx, "forget reports", lockTimeout, func(w *work) error {
 		w.exec(reportsForget, column(messages, func(m store.Handled) string { return m.ID }))
 		return nil

@@ -23,7 +23,7 @@ var (
 )
 
 // ClaimQueue takes due effects of a queue with limits.
-func (s *Store) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
+func (s *engine) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
 	before := *q
 	return s.transact(ctx, "claim from queue "+q.Queue, lockTimeout, func(w *work) error {
 		*q = before
@@ -102,14 +102,14 @@ func (w *work) readQueue(c *queue.Claim) error {
 }
 
 // StopPartition lets no effect of a partition start for a while.
-func (s *Store) StopPartition(ctx context.Context, name, partition string, d time.Duration) error {
+func (s *engine) StopPartition(ctx context.Context, name, partition string, d time.Duration) error {
 	return s.single(ctx, "stop a partition of queue "+name, func(p *pipe) {
 		p.exec(queueStop, name, partition, s.offset.Load(), d.Microseconds())
 	}, func() bool { return true })
 }
 
 // ForgetLimits deletes queue limit rows that no longer have an effect.
-func (s *Store) ForgetLimits(ctx context.Context, limit int) (n int, err error) {
+func (s *engine) ForgetLimits(ctx context.Context, limit int) (n int, err error) {
 	err = s.single(ctx, "forget limits of queues", func(p *pipe) {
 		p.counted(queueLimitsForget, &n, s.offset.Load(), limit)
 	}, func() bool { return n > 0 })

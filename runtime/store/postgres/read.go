@@ -23,7 +23,7 @@ var (
 )
 
 // Snapshots reads the committed state of each actor; a missing actor's is zero.
-func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
+func (s *engine) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
 	snaps := make([]actors.Snapshot, len(keys))
 	if len(keys) == 0 {
 		return snaps, nil
@@ -52,7 +52,7 @@ func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snaps
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.
-func (s *Store) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
+func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
 	stamps := make([]actors.Progress, len(keys))
 	if len(keys) == 0 {
 		return stamps, nil
@@ -81,7 +81,7 @@ func addresses(keys []store.Key) (types, ids []string) {
 }
 
 // Message reads a message, and what a live one waits for.
-func (s *Store) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
+func (s *engine) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
 	var found foundMessage
 	if err := s.read(ctx, "read message "+id, func(p *pipe) { p.message(id, &found) }); err != nil {
 		return store.Message{}, "", "", err
@@ -114,7 +114,7 @@ func (p *pipe) message(id string, into *foundMessage) {
 }
 
 // OldestTransaction implements store.Sessions.
-func (s *Store) OldestTransaction(ctx context.Context) (who string, open time.Duration, err error) {
+func (s *engine) OldestTransaction(ctx context.Context) (who string, open time.Duration, err error) {
 	err = s.read(ctx, "look for old transactions", func(p *pipe) {
 		p.query(oldestTransaction, func(rows pgx.Rows) error {
 			var micros int64
@@ -127,7 +127,7 @@ func (s *Store) OldestTransaction(ctx context.Context) (who string, open time.Du
 }
 
 // RemindersOf reads an instance's reminders.
-func (s *Store) RemindersOf(ctx context.Context, instance string) (reminders []actors.Reminder, err error) {
+func (s *engine) RemindersOf(ctx context.Context, instance string) (reminders []actors.Reminder, err error) {
 	err = s.read(ctx, "read the schedule of instance "+instance, func(p *pipe) {
 		p.query(remindersOf, func(rows pgx.Rows) error {
 			var a actors.Reminder
@@ -144,7 +144,7 @@ func (s *Store) RemindersOf(ctx context.Context, instance string) (reminders []a
 }
 
 // Due returns when the earliest work of each kind is due.
-func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, err error) {
+func (s *engine) Due(ctx context.Context, types, effects []string) (d store.Due, err error) {
 	err = s.read(ctx, "look for due work", func(p *pipe) {
 		p.query(dueRead, func(rows pgx.Rows) error {
 			var at [5]*int64

@@ -25,11 +25,11 @@ var recordStatements = func() map[records.Statement]namedStatement {
 	return all
 }()
 
-// recordsStore is embedded in Store.
+// recordsStore is embedded in engine.
 type recordsStore = records.Store
 
 // recordsDB implements records.Database. Read and Write take one round trip.
-type recordsDB struct{ store *Store }
+type recordsDB struct{ store *engine }
 
 func (db recordsDB) Read(ctx context.Context, doing string, queries ...records.Query) (results [][]records.Row, err error) {
 	statements, args := make([]statement, len(queries)), make([][]any, len(queries))

@@ -56,7 +56,7 @@ func (r *reserve) close() {
 }
 
 // acquire returns a connection of the pool. If the application's pool is exhausted, a write gets the reserve connection.
-func (s *Store) acquire(ctx context.Context, writes bool) (*pgxpool.Conn, error) {
+func (s *engine) acquire(ctx context.Context, writes bool) (*pgxpool.Conn, error) {
 	if s.own || !writes {
 		return s.pool.Acquire(ctx)
 	}

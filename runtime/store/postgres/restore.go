@@ -76,7 +76,7 @@ func (c *schemaConn) repairTriggerFunctions(ctx context.Context) error {
 }
 
 // restoreProblems is a check of the store's checkProbe. It finds what would make a restore fail.
-func (s *Store) restoreProblems(ctx context.Context) (problems []string, err error) {
+func (s *engine) restoreProblems(ctx context.Context) (problems []string, err error) {
 	c := catalog{s}
 	find, repair := c.keyCheckSQL()
 	var misprinted, outdated []string

@@ -13,7 +13,7 @@ import (
 var forget = declare("Forget")
 
 // Expire destroys those incarnations that are quiet and were not used for that long. It skips those that another transaction has locked.
-func (s *Store) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
+func (s *engine) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
 	err = s.transact(ctx, "expire actors", lockTimeout, func(w *work) (err error) {
 		w.lock(lockSkip, instances, nil)
 		if err := w.sync(); err != nil {

@@ -28,7 +28,7 @@ func deniedAtParse(err error) bool {
 
 // joinTx runs do in a savepoint of an application's transaction. If the store has lent that transaction, do has the store's role. Whatever
 // the error, the transaction can continue with its own role, unless its connection broke.
-func (s *Store) joinTx(ctx context.Context, tx pgx.Tx, do func(w *work) error) error {
+func (s *engine) joinTx(ctx context.Context, tx pgx.Tx, do func(w *work) error) error {
 	w := newWork(&pipe{to: tx, ctx: ctx, store: s, inAppTx: true})
 	w.add(roleTake, nil)
 	err := w.tryPart(func(w *work) error {

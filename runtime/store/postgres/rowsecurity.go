@@ -34,13 +34,13 @@ const tablesWithSessionPolicies = `SELECT ARRAY(
 	ORDER BY 1)`
 
 // hasAcquireHook reports whether the pool calls the application each time it hands out a connection.
-func (s *Store) hasAcquireHook() bool {
+func (s *engine) hasAcquireHook() bool {
 	return s.template.PrepareConn != nil || s.template.BeforeAcquire != nil //nolint:staticcheck // deprecated, but applications still set it
 }
 
 // findTablesWithoutTenant returns store.RowsResult.WithoutTenant for a function that has just read in tx. It may roll tx back, which
 // restores the settings from before the function.
-func (s *Store) findTablesWithoutTenant(ctx context.Context, tx pgx.Tx) ([]string, error) {
+func (s *engine) findTablesWithoutTenant(ctx context.Context, tx pgx.Tx) ([]string, error) {
 	var tables, withFunction, without []string
 	s.statements.Add(1)
 	if err := s.queryRow(ctx, tx, tablesWithSessionPolicies, nil, &tables); err != nil || len(tables) == 0 {

@@ -57,7 +57,7 @@ func (w *work) saveRuns(c *mailbox.Changes) {
 }
 
 // Terminate ends the unfinished run of an actor without its code.
-func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store.Outcome, err error) {
+func (s *engine) Terminate(ctx context.Context, k store.Key) (run string, o store.Outcome, err error) {
 	err = s.transact(ctx, "terminate a run", lockTimeout, func(w *work) error {
 		run, o = "", store.Missing
 		w.lock(lockWait, nil, []store.Key{k})
@@ -93,7 +93,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 }
 
 // RetryRun makes the message due now at which the run of an actor has failed.
-func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
+func (s *engine) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
 	err = s.transact(ctx, "retry a run", lockTimeout, func(w *work) error {
 		w.lock(lockWait, nil, []store.Key{k})
 		if err := w.sync(); err != nil {

@@ -37,17 +37,17 @@ const (
 )
 
 // watch closes c if the server leaves a request unanswered without working on it. The caller calls stop after the answer.
-func (s *Store) watch(ctx context.Context, c *pgx.Conn) (stop func()) {
+func (s *engine) watch(ctx context.Context, c *pgx.Conn) (stop func()) {
 	return s.watchFor(ctx, c, sessionIdle, new(atomic.Bool))
 }
 
 // watchLent closes a connection that application code uses, if the server does not know it. That code may leave it idle. unseen is set while
 // the last question about the connection got no answer, or did not find it.
-func (s *Store) watchLent(ctx context.Context, c *pgx.Conn, unseen *atomic.Bool) (stop func()) {
+func (s *engine) watchLent(ctx context.Context, c *pgx.Conn, unseen *atomic.Bool) (stop func()) {
 	return s.watchFor(ctx, c, sessionMissing, unseen)
 }
 
-func (s *Store) watchFor(ctx context.Context, c *pgx.Conn, suspicious sessionState, unseen *atomic.Bool) (stop func()) {
+func (s *engine) watchFor(ctx context.Context, c *pgx.Conn, suspicious sessionState, unseen *atomic.Bool) (stop func()) {
 	if s.proxied { // the server knows the connection by another number
 		return func() {}
 	}
@@ -61,7 +61,7 @@ func (s *Store) watchFor(ctx context.Context, c *pgx.Conn, suspicious sessionSta
 
 // examineSilence asks the server over a new connection what it does for c. If that is suspicious twice in a row, the server
 // has not got the request, or c has not got the answer. Then other connections that were made before may be dead too.
-func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn, suspicious sessionState, unseen *atomic.Bool) {
+func (s *engine) examineSilence(ctx context.Context, c *pgconn.PgConn, suspicious sessionState, unseen *atomic.Bool) {
 	for times := 0; times < 2; {
 		state := s.sessionState(ctx, c.PID())
 		unseen.Store(state == sessionUnknown || state == sessionMissing)
@@ -82,7 +82,7 @@ func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn, suspicious
 }
 
 // resetPools closes all idle connections, and the others when they are released.
-func (s *Store) resetPools() {
+func (s *engine) resetPools() {
 	s.pool.Reset()
 	s.reserve.reset()
 	s.readers.reset()
@@ -90,7 +90,7 @@ func (s *Store) resetPools() {
 }
 
 // sessionState returns what the primary does for the connection of that number.
-func (s *Store) sessionState(ctx context.Context, pid uint32) sessionState {
+func (s *engine) sessionState(ctx context.Context, pid uint32) sessionState {
 	ctx, cancel := context.WithTimeout(ctx, silenceLimit)
 	defer cancel()
 	cfg, err := s.connConfig(ctx)
@@ -115,7 +115,7 @@ func (s *Store) sessionState(ctx context.Context, pid uint32) sessionState {
 }
 
 // connConfig returns the configuration for one connection outside the pools.
-func (s *Store) connConfig(ctx context.Context) (*pgx.ConnConfig, error) {
+func (s *engine) connConfig(ctx context.Context) (*pgx.ConnConfig, error) {
 	cfg := s.template.ConnConfig.Copy()
 	cfg.Tracer = nil
 	return cfg, s.template.BeforeConnect(ctx, cfg) // which may fetch a password

@@ -14,7 +14,7 @@ const standbyWait = `SELECT query_start FROM pg_catalog.pg_stat_activity WHERE w
 	ORDER BY query_start LIMIT 1`
 
 // AwaitsStandby implements store.Standby. Waiting commits can hold all connections of the pool, so it opens another if none is free.
-func (s *Store) AwaitsStandby(ctx context.Context) bool {
+func (s *engine) AwaitsStandby(ctx context.Context) bool {
 	if s.closed.Load() {
 		return false
 	}

@@ -28,17 +28,17 @@ var (
 )
 
 // CountersOf returns the names of the counters that follow a table, or its rows with one key value.
-func (s *Store) CountersOf(t store.Table, key string) []string {
+func (s *engine) CountersOf(t store.Table, key string) []string {
 	return tables.SHA256.Counters(t, key)
 }
 
 // Fingerprint returns the text by which ChangedKeys reports a key.
-func (s *Store) Fingerprint(t store.Table, key string) string {
+func (s *engine) Fingerprint(t store.Table, key string) string {
 	return tables.SHA256.Fingerprint(t, key)
 }
 
 // Counters reads counters and the clock.
-func (s *Store) Counters(ctx context.Context, names []string) (counters store.Counters, err error) {
+func (s *engine) Counters(ctx context.Context, names []string) (counters store.Counters, err error) {
 	err = s.read(ctx, "read change counters", func(p *pipe) { p.counters(names, &counters) })
 	return counters, err
 }
@@ -67,12 +67,12 @@ func (p *pipe) counters(names []string, into *store.Counters) {
 }
 
 // RowReaders returns how many connections ReadRows opens at most. They have the settings of the pool and are not taken from it.
-func (s *Store) RowReaders() int {
+func (s *engine) RowReaders() int {
 	return cmp.Or(s.cfg.QueryConnections, tables.ReadersBeside(int(s.pool.Stat().MaxConns())))
 }
 
 // ReadRows reads counters and calls r.Read with a pgx.Tx or a *sql.Tx, in one read-only snapshot.
-func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
+func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
 	c, err := s.rowReader(ctx)
 	if err != nil {
 		return result, translate("connect to read rows", err)
@@ -107,7 +107,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 }
 
 // endSnapshot rolls back the transaction of ReadRows, unless it has ended.
-func (s *Store) endSnapshot(ctx context.Context, c *pgx.Conn) error {
+func (s *engine) endSnapshot(ctx context.Context, c *pgx.Conn) error {
 	if c.PgConn().TxStatus() == 'I' {
 		return nil
 	}
@@ -118,7 +118,7 @@ func (s *Store) endSnapshot(ctx context.Context, c *pgx.Conn) error {
 
 // findTables fills Tables and WithoutTenant of a result. It names the tables after it has rolled tx back, because the read function may
 // have changed the search path or the role, and with them the meaning of a name.
-func (s *Store) findTables(ctx context.Context, tx pgx.Tx, counters []string, result *store.RowsResult) (err error) {
+func (s *engine) findTables(ctx context.Context, tx pgx.Tx, counters []string, result *store.RowsResult) (err error) {
 	var ids string
 	s.statements.Add(2)
 	if err := s.queryRow(ctx, tx, lockedRelations, nil, &ids); err != nil {
@@ -136,7 +136,7 @@ func (s *Store) findTables(ctx context.Context, tx pgx.Tx, counters []string, re
 }
 
 // rowReader returns a connection that serves both pgx and database/sql. Closing it returns it to its pool.
-func (s *Store) rowReader(ctx context.Context) (*stdlib.Conn, error) {
+func (s *engine) rowReader(ctx context.Context) (*stdlib.Conn, error) {
 	pool, err := s.readers.of(s.template, s.RowReaders())
 	if err != nil {
 		return nil, err
@@ -175,7 +175,7 @@ var nameTables = `SELECT ARRAY(
 
 // MarkChanged counts a change in an application's transaction. Whatever the error, the transaction can continue, unless its
 // connection broke.
-func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
+func (s *engine) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -197,7 +197,7 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 }
 
 // MergeCounters combines the rows of ended sessions.
-func (s *Store) MergeCounters(ctx context.Context) error {
+func (s *engine) MergeCounters(ctx context.Context) error {
 	return s.transact(ctx, "merge change counters", lockTimeout, func(w *work) error {
 		w.exec(countersMerge)
 		w.exec(keyCountersMerge)

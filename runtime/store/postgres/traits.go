@@ -2,10 +2,8 @@ package postgres
 
 import "github.com/lockstep-go/lockstep/internal/store"
 
-var _ store.Store = (*Store)(nil)
-
 // Traits implements store.Store.
-func (s *Store) Traits() store.Traits {
+func (s *engine) Traits() store.Traits {
 	connections := int(s.pool.Config().MaxConns)
 	traits := store.Traits{
 		// The server writes one flush while the next is prepared here. Half of the connections are left to others.

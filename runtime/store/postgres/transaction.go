@@ -36,7 +36,7 @@ type sender interface {
 type pipe struct {
 	to      sender
 	ctx     context.Context
-	store   *Store
+	store   *engine
 	inAppTx bool // in a transaction of the application, whose settings are not ours
 
 	batch     *pgx.Batch
@@ -214,7 +214,7 @@ func unclearIfLost(err error) error {
 // transact runs do in one transaction. The ctx bounds only the wait for a connection. Config.Limit bounds the transaction. If
 // it returns an error, nothing was written, unless the error wraps store.ErrUnclear. A transaction that lost a race for a
 // unique key is retried, and so is a commit action that lost against another transaction.
-func (s *Store) transact(ctx context.Context, doing string, timeout time.Duration, do func(w *work) error) error {
+func (s *engine) transact(ctx context.Context, doing string, timeout time.Duration, do func(w *work) error) error {
 	for try := 1; ; try++ {
 		err := s.attempt(ctx, timeout, do)
 		if err != nil && try < 10 && (s.raced(err) && try < 4 || stale(err) && try < 2 || conflict(err)) {
@@ -224,7 +224,7 @@ func (s *Store) transact(ctx context.Context, doing string, timeout time.Duratio
 	}
 }
 
-func (s *Store) attempt(ctx context.Context, timeout time.Duration, do func(w *work) error) error {
+func (s *engine) attempt(ctx context.Context, timeout time.Duration, do func(w *work) error) error {
 	return s.withConn(ctx, true, func(ctx context.Context, c *pgxpool.Conn) (err error) {
 		w := newWork(&pipe{to: c, ctx: ctx, store: s})
 		defer func() { s.memory.release(w.instances, w.actors) }()
@@ -251,7 +251,7 @@ func (s *Store) attempt(ctx context.Context, timeout time.Duration, do func(w *w
 
 // transactRows runs do, which processes rows, in one transaction. If the database refuses one, it runs do again to process them one by
 // one, so that the others are processed.
-func (s *Store) transactRows(ctx context.Context, doing string, do func(w *work, oneByOne bool) error) error {
+func (s *engine) transactRows(ctx context.Context, doing string, do func(w *work, oneByOne bool) error) error {
 	err := s.transact(ctx, doing, lockTimeout, func(w *work) error { return do(w, false) })
 	if !refusesContent(err) {
 		return err
@@ -299,7 +299,7 @@ func (w *work) tryPart(do func(w *work) error) error {
 }
 
 // abandon rolls back a failed transaction. If that fails, it closes the connection.
-func (s *Store) abandon(ctx context.Context, c *pgxpool.Conn) {
+func (s *engine) abandon(ctx context.Context, c *pgxpool.Conn) {
 	if c.Conn().IsClosed() || c.Conn().PgConn().TxStatus() == 'I' {
 		return
 	}
@@ -312,7 +312,7 @@ func (s *Store) abandon(ctx context.Context, c *pgxpool.Conn) {
 
 // withConn calls f with a connection. The ctx bounds only the wait for it, because cancelling a statement would close the
 // connection. Config.Limit bounds the wait, and then f.
-func (s *Store) withConn(ctx context.Context, writes bool, f func(ctx context.Context, c *pgxpool.Conn) error) error {
+func (s *engine) withConn(ctx context.Context, writes bool, f func(ctx context.Context, c *pgxpool.Conn) error) error {
 	if s.closed.Load() {
 		return errClosed
 	}
@@ -336,13 +336,13 @@ func (s *Store) withConn(ctx context.Context, writes bool, f func(ctx context.Co
 }
 
 // read runs statements that only read, in one round trip and a transaction of their own.
-func (s *Store) read(ctx context.Context, doing string, gather func(p *pipe)) error {
+func (s *engine) read(ctx context.Context, doing string, gather func(p *pipe)) error {
 	return s.single(ctx, doing, gather, nil)
 }
 
 // single sends statements in one round trip and a transaction of their own. wrote is nil for reads. Otherwise it reports
 // whether Stats should count a commit.
-func (s *Store) single(ctx context.Context, doing string, gather func(p *pipe), wrote func() bool) error {
+func (s *engine) single(ctx context.Context, doing string, gather func(p *pipe), wrote func() bool) error {
 	for try := 1; ; try++ {
 		err := s.withConn(ctx, wrote != nil, func(ctx context.Context, c *pgxpool.Conn) error {
 			p := &pipe{to: c, ctx: ctx, store: s}

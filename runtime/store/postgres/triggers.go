@@ -14,32 +14,32 @@ import (
 )
 
 // Triggers returns the DDL of all triggers that the tables need.
-func (s *Store) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+func (s *engine) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
 	return tables.All(ctx, catalog{s}, list)
 }
 
 // MissingTriggers returns the DDL of the triggers that the tables need and do not have.
-func (s *Store) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+func (s *engine) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
 	return tables.Missing(ctx, catalog{s}, list)
 }
 
 // InstallTriggers creates the missing triggers.
-func (s *Store) InstallTriggers(ctx context.Context, list []store.Table) error {
+func (s *engine) InstallTriggers(ctx context.Context, list []store.Table) error {
 	return tables.Install(ctx, catalog{s}, list)
 }
 
 // UnusedTriggers returns the DDL that drops the triggers which the tables do not need.
-func (s *Store) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+func (s *engine) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
 	return tables.Unused(ctx, catalog{s}, list)
 }
 
 // DropTriggers drops the store's triggers, except those that the given tables need.
-func (s *Store) DropTriggers(ctx context.Context, keep []store.Table) error {
+func (s *engine) DropTriggers(ctx context.Context, keep []store.Table) error {
 	return tables.Drop(ctx, catalog{s}, keep)
 }
 
 // catalog implements tables.Catalog.
-type catalog struct{ store *Store }
+type catalog struct{ store *engine }
 
 // Each table and key has its own function, which depends on nothing. So an application's migration can create it before the
 // store's tables exist, and writes succeed after these were dropped (Q17).

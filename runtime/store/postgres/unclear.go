@@ -52,7 +52,7 @@ func (m *memory) removeUnclear(d *unclearFlush) {
 // settle finds out whether an unclear flush was written, and restores its outcomes if so. Every error wraps store.ErrUnclear:
 // together with store.ErrTransient or store.ErrNotWritable while the server is unavailable, and alone if other transactions
 // have changed the same actors since.
-func (s *Store) settle(ctx context.Context, d *unclearFlush) (done bool, err error) {
+func (s *engine) settle(ctx context.Context, d *unclearFlush) (done bool, err error) {
 	decided := newWork(&pipe{store: s})
 	if err := decided.decide(d); err != nil {
 		decided.Revert()
@@ -118,7 +118,7 @@ func same(a, b *mailbox.Instance) bool {
 }
 
 // readClaimedStates reads the states that the lost answer had for the actors that a flush has claimed.
-func (s *Store) readClaimedStates(ctx context.Context, f *store.Flush) error {
+func (s *engine) readClaimedStates(ctx context.Context, f *store.Flush) error {
 	for _, e := range f.Messages() {
 		if a := e.Claimed; a != nil && !a.Cached {
 			stored, err := store.ReadSnapshot(ctx, s, store.Key{Type: a.Type, ID: a.ActorID})

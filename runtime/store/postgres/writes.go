@@ -31,13 +31,13 @@ var (
 const writeTries = 10
 
 // TxTypes returns pgx.Tx and *sql.Tx.
-func (s *Store) TxTypes() []reflect.Type {
+func (s *engine) TxTypes() []reflect.Type {
 	return []reflect.Type{reflect.TypeFor[pgx.Tx](), reflect.TypeFor[*sql.Tx]()}
 }
 
 // WriteRows implements store.RowWriter. After New it uses the application's pool. After Open it has a second pool with the same size and
 // settings, so that slow functions cannot delay actors. The key travels with BEGIN and the result with COMMIT, so they cost no round trip.
-func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
+func (s *engine) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
 	for try := 1; ; try++ {
 		written, err := s.tryWriteRows(ctx, rows)
 		if err == nil {
@@ -65,7 +65,7 @@ type rowsWrite struct {
 	returned <-chan struct{}
 }
 
-func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none store.Written, err error) {
+func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none store.Written, err error) {
 	conn, err := s.rowWriter(ctx)
 	if err != nil {
 		return none, err
@@ -106,7 +106,7 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 }
 
 // rowWriter returns a connection that serves both pgx and database/sql. Closing it returns it to its pool.
-func (s *Store) rowWriter(ctx context.Context) (_ *stdlib.Conn, err error) {
+func (s *engine) rowWriter(ctx context.Context) (_ *stdlib.Conn, err error) {
 	if s.closed.Load() {
 		return nil, errClosed
 	}

@@ -46,7 +46,7 @@ func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx conte
 }
 
 // commitAlone flushes a commit with an action. If invalid, the error of Flush.ActionCommit, is not nil, it only returns that.
-func (s *Store) commitAlone(ctx context.Context, c *store.Commit, invalid error) error {
+func (s *engine) commitAlone(ctx context.Context, c *store.Commit, invalid error) error {
 	if invalid != nil {
 		return invalid
 	}

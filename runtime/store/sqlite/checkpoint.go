@@ -14,7 +14,7 @@ const (
 var logLength = declare("LogLength")
 
 // checkpointIfDue starts a checkpoint in the background if the log is long enough. The caller holds the writer, and has just committed.
-func (s *Store) checkpointIfDue(writer *conn) {
+func (s *engine) checkpointIfDue(writer *conn) {
 	if s.path == "" || s.checkpointing.Load() {
 		return
 	}
@@ -28,7 +28,7 @@ func (s *Store) checkpointIfDue(writer *conn) {
 // checkpoint copies the log into the file. A reader copies what is there. The writer then copies the pages that it has added meanwhile,
 // because SQLite reuses the log only if all of it was copied. Errors are ignored, as they are in SQLite's own checkpoints: the pages stay
 // in the log.
-func (s *Store) checkpoint() {
+func (s *engine) checkpoint() {
 	defer s.checkpointing.Store(false)
 	ctx := context.Background()
 	copyPages := func(c *conn) error { return c.run(ctx, "PRAGMA wal_checkpoint(PASSIVE)") }

@@ -1,6 +1,9 @@
 // Package sqlite keeps a runtime's actors in a SQLite database: a file that any number of processes of one host may
 // open, or memory.
 //
+// [Open] and [New] return a [Store] for runtime.Open, and [Store.Write] runs the application's SQL on it. [Tx] adapts a transaction for
+// TellTx, and [Action] makes the executor of a commit action.
+//
 //	db, err := sqlite.Open(ctx, "shop.db")
 //	if err != nil {
 //		return err

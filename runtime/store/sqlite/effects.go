@@ -25,7 +25,7 @@ var (
 )
 
 // ClaimEffects takes due effects of each name, counting the attempt.
-func (s *Store) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) (taken []store.Effect, err error) {
+func (s *engine) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) (taken []store.Effect, err error) {
 	names := slices.Sorted(maps.Keys(slots))
 	if found, err := s.waiting(ctx, effectsWaiting, list(names), s.now()); err != nil || !found {
 		return nil, err
@@ -74,7 +74,7 @@ func (w *work) claimEffects(ids []string, owner string, lease time.Duration) ([]
 }
 
 // RenewEffects extends the leases of effects that the owner is running.
-func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
+func (s *engine) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -89,7 +89,7 @@ func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, le
 }
 
 // FailedEffects reads effects that were given up, in the order in which they failed.
-func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) (list []store.FailedEffect, err error) {
+func (s *engine) FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) (list []store.FailedEffect, err error) {
 	var after int64
 	if !failed.IsZero() {
 		after = micros(failed)
@@ -111,7 +111,7 @@ func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time
 }
 
 // Effects reads the progress of effects.
-func (s *Store) Effects(ctx context.Context, ids []string) (found []store.EffectProgress, err error) {
+func (s *engine) Effects(ctx context.Context, ids []string) (found []store.EffectProgress, err error) {
 	err = s.read(ctx, "read effects", func(q session) error {
 		found = nil
 		return q.all(effectsRead, func(r row) error {
@@ -125,7 +125,7 @@ func (s *Store) Effects(ctx context.Context, ids []string) (found []store.Effect
 }
 
 // RetryEffect makes an effect that was given up due now.
-func (s *Store) RetryEffect(ctx context.Context, id string) (e store.Effect, o store.Outcome, err error) {
+func (s *engine) RetryEffect(ctx context.Context, id string) (e store.Effect, o store.Outcome, err error) {
 	err = s.write(ctx, "retry effect "+id, func(w *work) error {
 		r, ok, err := w.first(effectRead, id)
 		if err != nil || !ok {

@@ -25,7 +25,7 @@ func Tx(tx *sql.Tx) actors.Tx { return transaction{tx} }
 
 // EnqueueTx stores a message inside an application's transaction. The error is actors.ErrForeignTransaction for one
 // of another database, and *NotImmediate for one that cannot write at once.
-func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction

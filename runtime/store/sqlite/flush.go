@@ -15,7 +15,7 @@ var (
 
 // Flush is the group commit: one transaction. If the database refuses an item for its content, the transaction is rolled back and
 // written again in parts, so that only this item is refused.
-func (s *Store) Flush(ctx context.Context, f *store.Flush) error {
+func (s *engine) Flush(ctx context.Context, f *store.Flush) error {
 	if f.Empty() {
 		return nil
 	}
@@ -43,7 +43,7 @@ func (s *Store) Flush(ctx context.Context, f *store.Flush) error {
 }
 
 // idle reports whether f is only scans that find nothing. They must not take the write lock from others.
-func (s *Store) idle(ctx context.Context, f *store.Flush) (bool, error) {
+func (s *engine) idle(ctx context.Context, f *store.Flush) (bool, error) {
 	if len(f.Delivered) > 0 || !f.OnlyScans() {
 		return false, nil
 	}

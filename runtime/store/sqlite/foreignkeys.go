@@ -7,13 +7,13 @@ import (
 )
 
 // brokenForeignKeys is the Find of a store.Check.
-func (s *Store) brokenForeignKeys(ctx context.Context) ([]string, error) {
+func (s *engine) brokenForeignKeys(ctx context.Context) ([]string, error) {
 	found, err := foreignkeys.Read(ctx, checkedDatabase{s})
 	return found.Problems(), err
 }
 
 // checkedDatabase implements foreignkeys.Database.
-type checkedDatabase struct{ store *Store }
+type checkedDatabase struct{ store *engine }
 
 // Query uses a connection with the application's settings, because a key can need one of its collations.
 func (d checkedDatabase) Query(ctx context.Context, query string, args ...any) (rows [][]string, err error) {

@@ -26,7 +26,7 @@ var (
 )
 
 // Pause pauses or resumes an actor. A paused actor cannot be claimed.
-func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
+func (s *engine) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
 	err = s.write(ctx, "pause an actor", func(w *work) error {
 		o = store.Missing
 		if err := w.loadInstances(nil, []store.Key{k}); err != nil || w.Actor(k) == nil {
@@ -45,7 +45,7 @@ func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Ou
 }
 
 // Destroy deletes an actor's instance and its pending work. Sweep deletes its history later.
-func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
+func (s *engine) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
 	err = s.write(ctx, "destroy an actor", func(w *work) error {
 		d = store.Destroyed{}
 		if err := w.loadInstances(nil, []store.Key{k}); err != nil || w.Actor(k) == nil {
@@ -94,7 +94,7 @@ func (w *work) destroy(instances ...string) error {
 }
 
 // Sweep deletes up to limit rows of the history of destroyed instances.
-func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
+func (s *engine) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	err = s.write(ctx, "sweep", func(w *work) error {
 		swept = 0
 		var rows []tombstoneRow
@@ -157,7 +157,7 @@ func readDeadLetter(r row) store.DeadLetter {
 }
 
 // DeadLetters reads the newest dead letters.
-func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLetter, err error) {
+func (s *engine) DeadLetters(ctx context.Context, limit int) (list []store.DeadLetter, err error) {
 	err = s.read(ctx, "list dead letters", func(q session) error {
 		return q.all(deadLettersRead, func(r row) error {
 			list = append(list, readDeadLetter(r))
@@ -168,7 +168,7 @@ func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLe
 }
 
 // Retry appends a dead letter to its mailbox as a new message, at most once. The idempotency key stays with the old message.
-func (s *Store) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
+func (s *engine) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
 	err = s.write(ctx, "retry dead letter "+id, func(w *work) error {
 		m, o, err = w.retry(id, newID, mailboxCap)
 		return err

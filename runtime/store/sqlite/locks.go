@@ -35,10 +35,10 @@ func checkProcess(id string) error {
 	return nil
 }
 
-func (s *Store) lockPath(id string) string { return s.path + "." + s.cfg.Prefix + id + ".lock" }
+func (s *engine) lockPath(id string) string { return s.path + "." + s.cfg.Prefix + id + ".lock" }
 
 // lock takes a process's lock.
-func (s *Store) lock(id string) (processLock, error) {
+func (s *engine) lock(id string) (processLock, error) {
 	if s.path == "" {
 		l := s.memoryLock(id)
 		if _, taken := memoryLocks.LoadOrStore(l, true); taken {
@@ -55,7 +55,7 @@ func (s *Store) lock(id string) (processLock, error) {
 
 // probe tries the lock of a process that registered with one. If the process is dead, it returns the lock, which the caller
 // holds during recovery.
-func (s *Store) probe(id string) (liveness, processLock) {
+func (s *engine) probe(id string) (liveness, processLock) {
 	if s.path == "" {
 		l := s.memoryLock(id)
 		if _, taken := memoryLocks.LoadOrStore(l, true); taken {
@@ -87,7 +87,7 @@ type memoryLock struct {
 	id       string
 }
 
-func (s *Store) memoryLock(id string) memoryLock {
+func (s *engine) memoryLock(id string) memoryLock {
 	if s.shared != nil {
 		return memoryLock{s.shared, id}
 	}

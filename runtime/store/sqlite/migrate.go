@@ -43,7 +43,7 @@ UNION ALL SELECT tbl_name, name, 'index' FROM sqlite_schema WHERE type = 'index'
 )
 
 // migrate brings the database to the schema of this build, or refuses it.
-func (s *Store) migrate(ctx context.Context) error {
+func (s *engine) migrate(ctx context.Context) error {
 	err := s.withWriter(ctx, func(c *conn) (err error) {
 		s.database, err = schema.Ensure(ctx, schemaConn{s, c}, schema.Dialect{
 			Files: schemaFiles, Identity: identity, Tables: defaultPrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger, NoUpgrade: s.cfg.NoUpgrade,
@@ -59,7 +59,7 @@ func (s *Store) migrate(ctx context.Context) error {
 
 // schemaConn is the writer as a schema.Conn and a schema.Prober.
 type schemaConn struct {
-	store *Store
+	store *engine
 	conn  *conn
 }
 

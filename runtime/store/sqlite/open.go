@@ -111,11 +111,8 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(problems...)
 }
 
-// Store implements store.Store. It is safe for concurrent use.
-//
-// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder], [store.FailureFinder] and
-// [store.ExactKeys]. The methods that all drivers share, such as ListLetters, are documented only at those interfaces.
-type Store struct {
+// engine implements store.Store. It is safe for concurrent use.
+type engine struct {
 	recordsStore
 
 	cfg   Config
@@ -182,7 +179,11 @@ func Open(ctx context.Context, path string, cfg ...Config) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open SQLite: %w", err)
 	}
-	return open(ctx, l.Path, c, app)
+	s, err := open(ctx, l.Path, c, app)
+	if err != nil {
+		return nil, err
+	}
+	return newStore(s), nil
 }
 
 // New opens a store on the database that an application already has open. A file is found by PRAGMA database_list and opened
@@ -203,7 +204,7 @@ func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	if n := db.Stats().MaxOpenConnections; n != 1 {
 		return nil, &MemoryPool{n}
 	}
-	s, err := newStore("", cfg)
+	s, err := newEngine("", cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -216,7 +217,7 @@ func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	if err := s.migrate(ctx); err != nil {
 		return nil, err
 	}
-	return s, nil
+	return newStore(s), nil
 }
 
 // openBeside opens the file of a pool. It reads the pool's settings once the file has a write-ahead log: until then, a pool without
@@ -235,7 +236,7 @@ func openBeside(ctx context.Context, db *sql.DB, path string, cfg Config) (*Stor
 	if err != nil {
 		return nil, errors.Join(translate("open "+path, err), s.Close())
 	}
-	return s, nil
+	return newStore(s), nil
 }
 
 type querier interface {
@@ -270,12 +271,12 @@ func databaseFiles(ctx context.Context, q querier) (map[string]string, error) {
 	return all, rows.Err()
 }
 
-func newStore(path string, cfg Config) (*Store, error) {
+func newEngine(path string, cfg Config) (*engine, error) {
 	cfg, err := cfg.complete()
 	if err != nil {
 		return nil, fmt.Errorf("open SQLite: %w", err)
 	}
-	s := &Store{
+	s := &engine{
 		cfg: cfg, path: path, texts: withPrefix(cfg.Prefix),
 		closed: make(chan struct{}), writerLock: make(chan struct{}, 1), locks: map[string]processLock{},
 		groupLock: make(chan struct{}, 1),
@@ -287,14 +288,14 @@ func newStore(path string, cfg Config) (*Store, error) {
 	return s, nil
 }
 
-func open(ctx context.Context, path string, cfg Config, app settings) (_ *Store, err error) {
+func open(ctx context.Context, path string, cfg Config, app settings) (_ *engine, err error) {
 	memory := path == inMemory
 	if !memory {
 		if path, err = filepath.Abs(path); err != nil {
 			return nil, fmt.Errorf("open SQLite: %w", err)
 		}
 	}
-	s, err := newStore(path, cfg)
+	s, err := newEngine(path, cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -347,12 +348,12 @@ func newReaders(n int) chan *conn {
 }
 
 // connect opens one connection with the application's settings, which are those of the writer and of rowReaders.
-func (s *Store) connect(ctx context.Context, reader bool) (*conn, error) {
+func (s *engine) connect(ctx context.Context, reader bool) (*conn, error) {
 	return s.connectWith(ctx, s.settings, reader)
 }
 
 // connectWith opens one connection and sets its pragmas.
-func (s *Store) connectWith(ctx context.Context, app settings, reader bool) (*conn, error) {
+func (s *engine) connectWith(ctx context.Context, app settings, reader bool) (*conn, error) {
 	name := inMemory
 	if s.path != "" {
 		name = fileURI(s.path)
@@ -377,7 +378,7 @@ func (s *Store) connectWith(ctx context.Context, app settings, reader bool) (*co
 
 // replaceWriter gives the store a new connection to write with. If it cannot connect, the old one stays. The caller holds writerLock,
 // or has not returned the store yet.
-func (s *Store) replaceWriter(ctx context.Context) error {
+func (s *engine) replaceWriter(ctx context.Context) error {
 	c, err := s.connect(ctx, false)
 	if err != nil {
 		return err
@@ -390,7 +391,7 @@ func (s *Store) replaceWriter(ctx context.Context) error {
 }
 
 // configure sets the pragmas that the store decides, whatever a hook of the driver has set.
-func (s *Store) configure(ctx context.Context, c *conn, reader bool) error {
+func (s *engine) configure(ctx context.Context, c *conn, reader bool) error {
 	pragmas := []string{
 		fmt.Sprintf("busy_timeout = %d", s.cfg.BusyTimeout.Milliseconds()),
 		fmt.Sprintf("synchronous = %s", s.cfg.Synchronous),
@@ -460,14 +461,13 @@ func enableWAL(ctx context.Context, c *conn, timeout time.Duration) error {
 	}
 }
 
-// Close releases the connections and the locks of this store's processes, whose work others recover then. It waits for calls in
-// progress; later ones fail. The application's own pool stays open. A second Close does nothing.
-func (s *Store) Close() (err error) {
+// Close implements Store.Close.
+func (s *engine) Close() (err error) {
 	s.closing.Do(func() { err = s.close() })
 	return err
 }
 
-func (s *Store) close() error {
+func (s *engine) close() error {
 	close(s.closed)
 	var problems []error
 	for _, readers := range []chan *conn{s.readers, s.rowReaders} {
@@ -502,7 +502,7 @@ func (s *Store) close() error {
 	return errors.Join(problems...)
 }
 
-func (s *Store) isClosed() bool {
+func (s *engine) isClosed() bool {
 	select {
 	case <-s.closed:
 		return true
@@ -512,12 +512,12 @@ func (s *Store) isClosed() bool {
 }
 
 // read runs f with a connection that only reads. In memory that is the writer's.
-func (s *Store) read(ctx context.Context, doing string, f func(session) error) error {
+func (s *engine) read(ctx context.Context, doing string, f func(session) error) error {
 	return s.readOn(ctx, s.readers, doing, func(c *conn) error { return f(c) })
 }
 
 // readOn is read with a connection of the given pool.
-func (s *Store) readOn(ctx context.Context, readers chan *conn, doing string, f func(*conn) error) error {
+func (s *engine) readOn(ctx context.Context, readers chan *conn, doing string, f func(*conn) error) error {
 	if s.path == "" {
 		return translate(doing, s.withWriter(ctx, f))
 	}
@@ -571,25 +571,25 @@ func exchangeForOpen(readers chan *conn) *conn {
 }
 
 // Dialect returns "sqlite".
-func (s *Store) Dialect() string { return "sqlite" }
+func (s *engine) Dialect() string { return "sqlite" }
 
 // now returns the database's time. SQLite runs in this process, so it is the host's.
-func (s *Store) now() int64 { return time.Now().UnixMicro() + s.offset.Load() }
+func (s *engine) now() int64 { return time.Now().UnixMicro() + s.offset.Load() }
 
 // Now returns the database's time.
-func (s *Store) Now(context.Context) (time.Time, error) { return fromMicros(s.now()), nil }
+func (s *engine) Now(context.Context) (time.Time, error) { return fromMicros(s.now()), nil }
 
 // Offset moves the clock as this store sees it. It is for tests only.
-func (s *Store) Offset(d time.Duration) { s.offset.Store(int64(d / time.Microsecond)) }
+func (s *engine) Offset(d time.Duration) { s.offset.Store(int64(d / time.Microsecond)) }
 
 // Stats counts what went to the database since it was opened; BEGIN and COMMIT are statements too.
-func (s *Store) Stats() store.Stats {
+func (s *engine) Stats() store.Stats {
 	return store.Stats{Statements: s.statements.Load(), Commits: s.commits.Load()}
 }
 
 // Changes returns a number that grows after another connection than the writer committed. SQLite's own number for that can only
 // be compared with others of the same connection.
-func (s *Store) Changes(ctx context.Context) (n int64, err error) {
+func (s *engine) Changes(ctx context.Context) (n int64, err error) {
 	err = s.withWriter(ctx, func(c *conn) error {
 		r, _, err := c.first(dataVersion)
 		if err != nil {

@@ -5,23 +5,23 @@ import (
 	"fmt"
 )
 
-// WeakCommit is the warning that a power cut may lose commits that were acknowledged.
-type WeakCommit struct{ Synchronous Synchronous }
+// weakCommit is the warning that a power cut may lose commits that were acknowledged.
+type weakCommit struct{ Synchronous Synchronous }
 
-func (e *WeakCommit) Error() string {
+func (e *weakCommit) Error() string {
 	return fmt.Sprintf("synchronous is %s, not %s: a power cut may lose commits that were acknowledged", e.Synchronous, Full)
 }
 
-// ErrInMemory is the warning that nothing outlives the process.
-var ErrInMemory = errors.New("the database is in memory: it ends with the process")
+// errInMemory is the warning that nothing outlives the process.
+var errInMemory = errors.New("the database is in memory: it ends with the process")
 
-// Warnings returns ErrInMemory or a *WeakCommit if commits are not durable.
-func (s *Store) Warnings() []error {
+// Warnings returns errInMemory or a *weakCommit if commits are not durable.
+func (s *engine) Warnings() []error {
 	switch {
 	case s.path == "":
-		return []error{ErrInMemory}
+		return []error{errInMemory}
 	case s.cfg.Synchronous != Full:
-		return []error{&WeakCommit{s.cfg.Synchronous}}
+		return []error{&weakCommit{s.cfg.Synchronous}}
 	}
 	return nil
 }

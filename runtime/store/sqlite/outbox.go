@@ -25,12 +25,12 @@ var (
 )
 
 // Deliver moves staged messages into the mailboxes of their targets.
-func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)
 }
 
 // DeliverExcept implements store.JobStore.
-func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	if found, err := s.waiting(ctx, sendsWaiting, s.now()); err != nil || !found {
 		return nil, err
 	}
@@ -117,12 +117,12 @@ func (w *work) saveDelivery(d *mailbox.Delivery) error {
 }
 
 // FireReminders enqueues due occurrences and advances their reminders.
-func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	return s.FireRemindersExcept(ctx, nil, limit, mailboxCap, maxAttempts, backoff)
 }
 
 // FireRemindersExcept implements store.JobStore.
-func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s *engine) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	if found, err := s.waiting(ctx, remindersWaiting, s.now()); err != nil || !found {
 		return nil, err
 	}
@@ -196,7 +196,7 @@ func (w *work) saveReminders(due []*mailbox.Occurrence) error {
 }
 
 // TakeBroadcasts takes over broadcasts that their process did not deliver within age.
-func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
+func (s *engine) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
 	if found, err := s.waiting(ctx, broadcastsWaiting, s.now()-age.Microseconds()); err != nil || !found {
 		return nil, err
 	}

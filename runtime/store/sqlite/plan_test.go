@@ -62,7 +62,7 @@ func TestStatementsUseIndexes(t *testing.T) {
 // plan returns the steps of a statement's query plan, or nil if SQLite cannot explain the statement.
 func plan(t *testing.T, s *Store, text string) (steps []string) {
 	t.Helper()
-	err := s.withWriter(t.Context(), func(c *conn) error {
+	err := s.engine.withWriter(t.Context(), func(c *conn) error {
 		st, err := c.dc.Prepare("EXPLAIN QUERY PLAN " + text)
 		if err != nil {
 			if strings.Contains(err.Error(), "syntax error") {
@@ -104,7 +104,7 @@ func TestReadersOnlyRead(t *testing.T) {
 	}
 	defer s.Close()
 	for range 10 {
-		err := s.read(t.Context(), "write", func(q session) error {
+		err := s.engine.read(t.Context(), "write", func(q session) error {
 			_, err := q.exec(lockTx)
 			return err
 		})

@@ -34,7 +34,7 @@ var (
 const recoveryBatch = 500
 
 // Register takes the process's lock and then writes its row, so that any process that sees the row can probe the lock.
-func (s *Store) Register(ctx context.Context, p store.Process) error {
+func (s *engine) Register(ctx context.Context, p store.Process) error {
 	if err := checkProcess(p.ID); err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 }
 
 // Beat records a heartbeat of the process.
-func (s *Store) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
+func (s *engine) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
 	err = s.write(ctx, "beat of process "+id, func(w *work) error {
 		n, err := w.exec(processBeat, w.Now, state, id)
 		o = store.Missing
@@ -85,7 +85,7 @@ func (s *Store) Beat(ctx context.Context, id, state string) (o store.Outcome, er
 }
 
 // Leave releases everything that the process still owns, without counting an attempt, and marks it stopped.
-func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err error) {
+func (s *engine) Leave(ctx context.Context, id string) (rec store.Recovered, err error) {
 	if err := s.releaseWork(ctx, id, true, nil, &rec); err != nil {
 		return rec, err
 	}
@@ -99,7 +99,7 @@ func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err 
 }
 
 // Processes reads the registry.
-func (s *Store) Processes(ctx context.Context) (list []store.Process, err error) {
+func (s *engine) Processes(ctx context.Context) (list []store.Process, err error) {
 	err = s.read(ctx, "list processes", func(q session) error {
 		return q.all(processList, func(r row) error {
 			list = append(list, store.Process{
@@ -113,7 +113,7 @@ func (s *Store) Processes(ctx context.Context) (list []store.Process, err error)
 }
 
 // Claims returns the leases of a process.
-func (s *Store) Claims(ctx context.Context, owner string) (list []store.Fence, err error) {
+func (s *engine) Claims(ctx context.Context, owner string) (list []store.Fence, err error) {
 	err = s.read(ctx, "list the claims of process "+owner, func(q session) error {
 		return q.all(claimsRead, func(r row) error {
 			list = append(list, store.Fence{Instance: r.text(0), Owner: owner, Token: r.text(1), Generation: r.int(2)})
@@ -130,7 +130,7 @@ type suspect struct {
 }
 
 // Recover releases what dead processes own, and claims whose lease has expired.
-func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
+func (s *engine) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
 	var suspects []suspect
 	err = s.read(ctx, "list processes", func(q session) error {
 		return q.all(processSuspects, func(r row) error {
@@ -177,7 +177,7 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 
 // recoverProcess releases what a process owned, if the process is dead. If it had a lock, this process holds that lock meanwhile, so that
 // no other one recovers the same process. The lock's file is removed once the process is marked stopped.
-func (s *Store) recoverProcess(ctx context.Context, p suspect, stale time.Duration, rec *store.Recovered) error {
+func (s *engine) recoverProcess(ctx context.Context, p suspect, stale time.Duration, rec *store.Recovered) error {
 	verdict := unknown
 	var l processLock
 	if p.locked {
@@ -204,7 +204,7 @@ func (s *Store) recoverProcess(ctx context.Context, p suspect, stale time.Durati
 // releaseWork releases, in bounded transactions, what a process owns, and marks the process stopped. shutdown reports whether the process
 // shuts down; otherwise it is dead. If stillDead is not nil, it gets the process's row as each transaction finds it. If
 // stillDead returns false, that transaction releases nothing.
-func (s *Store) releaseWork(ctx context.Context, id string, shutdown bool, stillDead func(locked bool, beat int64) bool, rec *store.Recovered) error {
+func (s *engine) releaseWork(ctx context.Context, id string, shutdown bool, stillDead func(locked bool, beat int64) bool, rec *store.Recovered) error {
 	for more := true; more; {
 		var part store.Recovered
 		err := s.writeRows(ctx, "release the work of process "+id, func(w *work, oneByOne bool) (err error) {

@@ -16,7 +16,7 @@ var (
 )
 
 // ForgetReports implements store.ReportForgetter.
-func (s *Store) ForgetReports(ctx context.Context, messages []store.Handled) (left []store.Handled, err error) {
+func (s *engine) ForgetReports(ctx context.Context, messages []store.Handled) (left []store.Handled, err error) {
 	reports := mailbox.ByInstance(messages)
 	err = s.write(ctx, "forget reports", func(w *work) error {
 		if err := w.loadInstances(slices.Collect(maps.Keys(reports)), nil); err != nil {

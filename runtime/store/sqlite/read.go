@@ -19,7 +19,7 @@ var (
 )
 
 // Snapshots reads the committed state of each actor; a missing actor's is zero.
-func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
+func (s *engine) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
 	snaps := make([]actors.Snapshot, len(keys))
 	err := s.read(ctx, "read snapshots", func(q session) error {
 		if len(keys) == 1 { // which this statement reads in two thirds of the time
@@ -61,7 +61,7 @@ func list(texts []string) string {
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.
-func (s *Store) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
+func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
 	stamps := make([]actors.Progress, len(keys))
 	err := s.read(ctx, "read stamps", func(q session) error {
 		return q.all(stampsRead, func(r row) error {
@@ -90,7 +90,7 @@ func addresses(keys []store.Key) string {
 }
 
 // Message reads a message, and what a live one waits for.
-func (s *Store) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
+func (s *engine) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
 	o = store.Missing
 	err = s.read(ctx, "read message "+id, func(q session) error {
 		r, ok, err := q.first(messageByID, id)
@@ -112,7 +112,7 @@ func (s *Store) Message(ctx context.Context, id string) (m store.Message, waitin
 }
 
 // RemindersOf reads an instance's reminders.
-func (s *Store) RemindersOf(ctx context.Context, instance string) (reminders []actors.Reminder, err error) {
+func (s *engine) RemindersOf(ctx context.Context, instance string) (reminders []actors.Reminder, err error) {
 	err = s.read(ctx, "read the schedule of instance "+instance, func(q session) error {
 		return q.all(remindersOf, func(r row) error {
 			reminders = append(reminders, actors.Reminder{
@@ -134,7 +134,7 @@ func (r row) dueTime(i int) time.Time {
 }
 
 // Due returns when the earliest work of each kind is due.
-func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, err error) {
+func (s *engine) Due(ctx context.Context, types, effects []string) (d store.Due, err error) {
 	err = s.read(ctx, "look for due work", func(q session) error {
 		r, _, err := q.first(dueRead, list(types), list(effects))
 		if err == nil {
@@ -146,7 +146,7 @@ func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, 
 }
 
 // waiting reports whether a statement finds anything, before a transaction is begun for it.
-func (s *Store) waiting(ctx context.Context, st statement, args ...any) (found bool, err error) {
+func (s *engine) waiting(ctx context.Context, st statement, args ...any) (found bool, err error) {
 	err = s.read(ctx, "look for work", func(q session) error {
 		_, found, err = q.first(st, args...)
 		return err

@@ -22,11 +22,11 @@ var recordStatements = func() map[records.Statement]namedStatement {
 	return all
 }()
 
-// recordsStore is embedded in Store.
+// recordsStore is embedded in engine.
 type recordsStore = records.Store
 
 // recordsDB implements records.Database.
-type recordsDB struct{ store *Store }
+type recordsDB struct{ store *engine }
 
 func (db recordsDB) Read(ctx context.Context, doing string, queries ...records.Query) ([][]records.Row, error) {
 	results := make([][]records.Row, len(queries))

@@ -9,7 +9,7 @@ import (
 )
 
 // Expire destroys those incarnations that are quiet and were not used for that long.
-func (s *Store) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
+func (s *engine) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
 	err = s.write(ctx, "expire actors", func(w *work) (err error) {
 		if expired, err = records.Expired(recordsTx{w, w.Now}, instances, w.Now-age.Microseconds()); err != nil {
 			return err

@@ -50,7 +50,7 @@ func (w *work) saveRuns(c *mailbox.Changes) error {
 }
 
 // Terminate ends the unfinished run of an actor without its code.
-func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store.Outcome, err error) {
+func (s *engine) Terminate(ctx context.Context, k store.Key) (run string, o store.Outcome, err error) {
 	err = s.write(ctx, "terminate a run", func(w *work) error {
 		run, o = "", store.Missing
 		if err := w.loadInstances(nil, []store.Key{k}); err != nil {
@@ -85,7 +85,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 }
 
 // RetryRun makes the message due now at which the run of an actor has failed.
-func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
+func (s *engine) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
 	err = s.write(ctx, "retry a run", func(w *work) error {
 		if err := w.loadInstances(nil, []store.Key{k}); err != nil {
 			return err

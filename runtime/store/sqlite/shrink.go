@@ -19,7 +19,7 @@ func prepareShrinking(ctx context.Context, c *conn) error {
 
 // Shrink moves the last pages of the file into unused ones and cuts the file. The log is written back to the file each time, so that
 // the disk needs room for one step only. In memory there is no file.
-func (s *Store) Shrink(ctx context.Context, pages int) (size store.FileSize, err error) {
+func (s *engine) Shrink(ctx context.Context, pages int) (size store.FileSize, err error) {
 	if s.path == "" {
 		return size, nil
 	}

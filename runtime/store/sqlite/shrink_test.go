@@ -49,12 +49,12 @@ func filled(t *testing.T, path string) *sqlite.Store {
 func TestShrinkGivesSpaceBackInSteps(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s := filled(t, path)
-	last, err := s.Shrink(t.Context(), 0)
+	last, err := s.Traits().File.Shrink(t.Context(), 0)
 	if err != nil || last.Bytes < 8e6 || last.Unused < 7e6 {
 		t.Fatalf("before: %+v, %v", last, err)
 	}
 	for steps := 0; last.Unused > 0; steps++ {
-		size, err := s.Shrink(t.Context(), 300)
+		size, err := s.Traits().File.Shrink(t.Context(), 300)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -96,7 +96,7 @@ func TestShrinkErrorNamesTheFixForAnApplicationsFile(t *testing.T) {
 	}
 	run("CREATE TABLE orders (id INT)")
 	s := filled(t, path)
-	_, err := s.Shrink(t.Context(), 300)
+	_, err := s.Traits().File.Shrink(t.Context(), 300)
 	fixed, ok := errors.AsType[*store.FixedSize](err)
 	if !ok {
 		t.Fatalf("%v, want a *FixedSize", err)
@@ -112,7 +112,7 @@ func TestShrinkErrorNamesTheFixForAnApplicationsFile(t *testing.T) {
 		t.Errorf("after VACUUM: %v, %v; want less than 1 MB", info.Size(), err)
 	}
 	s = filled(t, path)
-	if size, err := s.Shrink(t.Context(), 1e6); err != nil || size.Bytes > 1e6 {
+	if size, err := s.Traits().File.Shrink(t.Context(), 1e6); err != nil || size.Bytes > 1e6 {
 		t.Errorf("the file can shrink from now on, but has %d bytes, %v", size.Bytes, err)
 	}
 }

@@ -21,17 +21,17 @@ var (
 )
 
 // CountersOf returns the names of the counters that follow a table, or its rows with one key value.
-func (s *Store) CountersOf(t store.Table, key string) []string {
+func (s *engine) CountersOf(t store.Table, key string) []string {
 	return hashes.Counters(t, key)
 }
 
 // Fingerprint returns the text by which ChangedKeys reports a key.
-func (s *Store) Fingerprint(t store.Table, key string) string {
+func (s *engine) Fingerprint(t store.Table, key string) string {
 	return hashes.Fingerprint(t, key)
 }
 
 // Counters reads counters and the clock.
-func (s *Store) Counters(ctx context.Context, names []string) (counters store.Counters, err error) {
+func (s *engine) Counters(ctx context.Context, names []string) (counters store.Counters, err error) {
 	err = s.read(ctx, "read change counters", func(q session) (err error) {
 		counters, err = s.readCounters(q, names)
 		return err
@@ -39,7 +39,7 @@ func (s *Store) Counters(ctx context.Context, names []string) (counters store.Co
 	return counters, err
 }
 
-func (s *Store) readCounters(q session, names []string) (store.Counters, error) {
+func (s *engine) readCounters(q session, names []string) (store.Counters, error) {
 	counters := store.Counters{Now: fromMicros(s.now()), Sums: map[string]int64{}}
 	list, _ := json.Marshal(names) // strings always encode
 	read := countersRead
@@ -54,7 +54,7 @@ func (s *Store) readCounters(q session, names []string) (store.Counters, error) 
 }
 
 // RowReaders returns how many connections ReadRows has. In memory it uses the only one, and everything else waits meanwhile.
-func (s *Store) RowReaders() int {
+func (s *engine) RowReaders() int {
 	if s.path == "" {
 		return 1
 	}
@@ -62,7 +62,7 @@ func (s *Store) RowReaders() int {
 }
 
 // ReadRows reads counters and calls r.Read with a *sql.Tx, in one read-only snapshot.
-func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
+func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
 	var failed error // kept from readOn, which would replace the writer after a refused write
 	err = s.readOn(ctx, s.rowReaders, "read rows", func(c *conn) (err error) {
 		if s.path == "" {
@@ -115,7 +115,7 @@ func findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries) ([]string
 }
 
 // MarkChanged counts a change in an application's transaction, which must be able to write like that of EnqueueTx.
-func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
+func (s *engine) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -132,4 +132,4 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 }
 
 // MergeCounters does nothing. SQLite has one writer at a time, so each counter is one row.
-func (s *Store) MergeCounters(context.Context) error { return nil }
+func (s *engine) MergeCounters(context.Context) error { return nil }

@@ -19,14 +19,14 @@ import (
 type work struct {
 	session
 	*mailbox.Batch
-	store    *Store
+	store    *engine
 	repeated bool // new messages may be stored already
 
 	lastCache *rowCache // that the transaction before has left, or nil
 	cache     *rowCache // that this one uses and leaves, or nil
 }
 
-func newWork(q session, s *Store) *work {
+func newWork(q session, s *engine) *work {
 	w := &work{session: q, store: s}
 	w.Batch = mailbox.New(w)
 	return w
@@ -34,7 +34,7 @@ func newWork(q session, s *Store) *work {
 
 // write runs do in one transaction of the only writer. The ctx bounds only the wait for the writer. If it returns an error,
 // nothing was written, unless the error wraps store.ErrUnclear.
-func (s *Store) write(ctx context.Context, doing string, do func(w *work) error) error {
+func (s *engine) write(ctx context.Context, doing string, do func(w *work) error) error {
 	err := s.withWriter(ctx, func(c *conn) error { return s.transact(ctx, c, do) })
 	if err != nil && err == ctx.Err() {
 		return fmt.Errorf("%s: wait for the writer: %w", doing, err)
@@ -44,7 +44,7 @@ func (s *Store) write(ctx context.Context, doing string, do func(w *work) error)
 
 // writeRows runs do, which processes rows, in one transaction. If the database refuses one, it runs do again to process them one by
 // one, so that the others are processed.
-func (s *Store) writeRows(ctx context.Context, doing string, do func(w *work, oneByOne bool) error) error {
+func (s *engine) writeRows(ctx context.Context, doing string, do func(w *work, oneByOne bool) error) error {
 	err := s.write(ctx, doing, func(w *work) error { return do(w, false) })
 	if !refusesContent(err) {
 		return err
@@ -74,7 +74,7 @@ func (w *work) part(do func(w *work) error) error {
 	return err
 }
 
-func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) error {
+func (s *engine) transact(ctx context.Context, c *conn, do func(w *work) error) error {
 	if _, err := c.execContext(ctx, beginImmediate); err != nil {
 		c.exec(rollbackWork) // if ctx ends just then, the driver returns an error although the transaction began
 		return err
@@ -106,7 +106,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 }
 
 // withWriter runs f with exclusive use of the writing connection. Waiters are served in the order in which they came.
-func (s *Store) withWriter(ctx context.Context, f func(c *conn) error) error {
+func (s *engine) withWriter(ctx context.Context, f func(c *conn) error) error {
 	if s.shared != nil {
 		if s.isClosed() {
 			return errClosed
@@ -130,7 +130,7 @@ func (s *Store) withWriter(ctx context.Context, f func(c *conn) error) error {
 }
 
 // reopenWriter replaces a writer that has become read-only. If it cannot connect, the old writer stays. The caller holds writerLock.
-func (s *Store) reopenWriter() {
+func (s *engine) reopenWriter() {
 	ctx, cancel := context.WithTimeout(context.Background(), s.cfg.BusyTimeout)
 	defer cancel()
 	c, err := s.connect(ctx, false)
@@ -151,7 +151,7 @@ func newFacade(c *conn) *sql.DB {
 }
 
 // withShared takes the application's only connection to an in-memory database.
-func (s *Store) withShared(ctx context.Context, f func(c *conn) error) error {
+func (s *engine) withShared(ctx context.Context, f func(c *conn) error) error {
 	one, err := s.shared.Conn(ctx)
 	if err != nil {
 		return err
@@ -175,11 +175,8 @@ var errClosed = errors.New("the store is closed")
 // Config.WriteLimit had passed; they were rolled back.
 type WriteLimit = store.WriteLimit
 
-// Write runs the application's statements in one transaction on the store's own writer: it begins IMMEDIATE, commits if f
-// returns nil and rolls back otherwise. All actors of this database wait meanwhile, so f's ctx and its statements end
-// Config.WriteLimit after the transaction has begun. Every runtime call except TellTx refuses that ctx. The error is f's own,
-// or *WriteLimit.
-func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.Tx) error) error {
+// Write implements Store.Write.
+func (s *engine) Write(ctx context.Context, f func(ctx context.Context, tx *sql.Tx) error) error {
 	if actors.InTransaction(ctx) {
 		return actors.ErrInsideTransaction
 	}
@@ -195,7 +192,7 @@ func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.T
 	})
 }
 
-func (s *Store) writeOn(ctx context.Context, db *sql.DB, f func(ctx context.Context, tx *sql.Tx) error) error {
+func (s *engine) writeOn(ctx context.Context, db *sql.DB, f func(ctx context.Context, tx *sql.Tx) error) error {
 	// The wait has its own timeout. WriteLimit covers only the time in which the transaction blocks others.
 	timeout := s.cfg.WriteLimit + s.cfg.BusyTimeout
 	waiting, stop := context.WithTimeoutCause(ctx, timeout, &WriteLimit{Limit: timeout})

@@ -13,33 +13,33 @@ import (
 )
 
 // Triggers returns the DDL of all triggers that the tables need.
-func (s *Store) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+func (s *engine) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
 	return tables.All(ctx, catalog{store: s}, list)
 }
 
 // MissingTriggers returns the DDL of the triggers that the tables need and do not have.
-func (s *Store) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+func (s *engine) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
 	return tables.Missing(ctx, catalog{store: s}, list)
 }
 
 // InstallTriggers creates the missing triggers.
-func (s *Store) InstallTriggers(ctx context.Context, list []store.Table) error {
+func (s *engine) InstallTriggers(ctx context.Context, list []store.Table) error {
 	return tables.Install(ctx, catalog{store: s, onWriter: true}, list)
 }
 
 // UnusedTriggers returns the DDL that drops the triggers which the tables do not need.
-func (s *Store) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+func (s *engine) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
 	return tables.Unused(ctx, catalog{store: s}, list)
 }
 
 // DropTriggers drops the store's triggers, except those that the given tables need.
-func (s *Store) DropTriggers(ctx context.Context, keep []store.Table) error {
+func (s *engine) DropTriggers(ctx context.Context, keep []store.Table) error {
 	return tables.Drop(ctx, catalog{store: s}, keep)
 }
 
 // catalog implements tables.Catalog.
 type catalog struct {
-	store *Store
+	store *engine
 	// onWriter is for reads between changes of the schema. Each reader would parse the whole schema again after each change.
 	onWriter bool
 }

@@ -43,7 +43,7 @@ func (r *reads) oldest() (age time.Duration) {
 }
 
 // WriteAheadLog returns the size of the log and the age of the oldest read. An in-memory database has no log.
-func (s *Store) WriteAheadLog(context.Context) (store.WriteAheadLog, error) {
+func (s *engine) WriteAheadLog(context.Context) (store.WriteAheadLog, error) {
 	log := store.WriteAheadLog{OldestReader: s.reads.oldest()}
 	if s.path == "" {
 		return log, nil

@@ -20,7 +20,7 @@ const walLimit = 3 * 4000 * 4096
 
 // awaitCheckpoint returns when no checkpoint runs in the background.
 func awaitCheckpoint(s *Store) {
-	for s.checkpointing.Load() {
+	for s.engine.checkpointing.Load() {
 		runtime.Gosched()
 	}
 }
@@ -55,7 +55,7 @@ func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 		}
 	}
 	log := func() store.WriteAheadLog {
-		l, err := s.WriteAheadLog(t.Context())
+		l, err := s.engine.WriteAheadLog(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -90,7 +90,7 @@ func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 	} else {
 		t.Logf("the log has %d KiB", l.Bytes>>10)
 	}
-	err = s.read(t.Context(), "take long", func(q session) error {
+	err = s.engine.read(t.Context(), "take long", func(q session) error {
 		time.Sleep(10 * time.Millisecond)
 		if l := log(); l.OldestReader < 10*time.Millisecond {
 			t.Errorf("a read of 10 ms is shown as one of %v", l.OldestReader)
@@ -122,7 +122,7 @@ func TestLogIsCopiedAndReusedWithoutSQLitesOwnCheckpoint(t *testing.T) {
 		}
 		awaitCheckpoint(s)
 	}
-	if log, err := s.WriteAheadLog(t.Context()); err != nil || log.Bytes > (checkpointPages+2*pagesEach)*pageBytes {
+	if log, err := s.engine.WriteAheadLog(t.Context()); err != nil || log.Bytes > (checkpointPages+2*pagesEach)*pageBytes {
 		t.Errorf("the log has %d pages, %v; want about %d", log.Bytes/pageBytes, err, checkpointPages)
 	}
 }
@@ -146,7 +146,7 @@ func TestD33_PragmasOnEveryConnection(t *testing.T) {
 	}
 	var held func(n int)
 	held = func(n int) {
-		err := s.read(t.Context(), "hold", func(q session) error {
+		err := s.engine.read(t.Context(), "hold", func(q session) error {
 			check(fmt.Sprint("reader ", n), q.(*conn), 1)
 			if n > 1 {
 				held(n - 1) // all are held at once
@@ -158,5 +158,5 @@ func TestD33_PragmasOnEveryConnection(t *testing.T) {
 		}
 	}
 	held(8)
-	check("writer", s.writer, 0)
+	check("writer", s.engine.writer, 0)
 }

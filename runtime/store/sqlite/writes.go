@@ -30,7 +30,7 @@ const (
 )
 
 // TxTypes returns *sql.Tx.
-func (s *Store) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFor[*sql.Tx]()} }
+func (s *engine) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFor[*sql.Tx]()} }
 
 // WriteRows implements store.RowWriter on the store's own writer. All actors and all other writes wait meanwhile, for at most
 // Config.WriteLimit.
@@ -38,7 +38,7 @@ func (s *Store) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFor
 // With Config.ShareCommits, writes that wait at the same time form a group: they run one after another in one transaction, each in a
 // savepoint, and return after its commit.
 // If that transaction is rolled back, each of them runs again in a transaction of its own, so none fails because of another.
-func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
+func (s *engine) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
 	p := &pendingWrite{rows: rows, ctx: ctx, done: make(chan struct{})}
 	select {
 	case s.groupJoins <- p:
@@ -77,7 +77,7 @@ type pendingWrite struct {
 }
 
 // writeGroup performs a write, and then those that wait in others, in one transaction.
-func (s *Store) writeGroup(first *pendingWrite, others <-chan *pendingWrite) {
+func (s *engine) writeGroup(first *pendingWrite, others <-chan *pendingWrite) {
 	var joined []*pendingWrite
 	err := s.write(first.ctx, "write rows", func(w *work) error {
 		began := time.Now()
