@@ -17,8 +17,8 @@ import (
 // names depend on its version.
 const semiSyncSwitches = "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%_enabled'"
 
-// ConfirmMessage implements store.Confirmer.
-func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
+// ConfirmMessage implements store.Standby.
+func (s *engine) ConfirmMessage(ctx context.Context, id string) (store.Message, store.Outcome, error) {
 	found, err := read(ctx, s, "confirm message "+id, func(q *session) (foundMessage, error) {
 		found, err := q.message(id)
 		if err != nil || !q.waitsForReplica() {
@@ -29,8 +29,8 @@ func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, s
 	return found.message, found.outcome, err
 }
 
-// ConfirmRun implements store.Confirmer.
-func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
+// ConfirmRun implements store.Standby.
+func (s *engine) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
 	type foundRun struct {
 		run     store.Run
 		outcome store.Outcome

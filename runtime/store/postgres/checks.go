@@ -3,19 +3,7 @@ package postgres
 import (
 	"context"
 	"fmt"
-
-	"github.com/lockstep-go/lockstep/internal/storecheck"
 )
-
-// checkProbe is embedded in Store.
-type checkProbe = storecheck.Probe
-
-func (s *Store) newCheckProbe() checkProbe {
-	return storecheck.NewProbe(
-		storecheck.Check{Name: "backups", Find: s.restoreProblems},
-		storecheck.Check{Name: "indexes", Find: s.indexProblems},
-	)
-}
 
 // invalidIndexes leaves out the tables on which an index is being built, because that is invalid until it is complete. It finds them by their
 // locks, since the server shows only the pid of another role's build.
@@ -25,7 +13,7 @@ WHERE NOT i.indisvalid AND c.relkind = 'i' AND pg_table_is_visible(i.indrelid) A
 	WHERE b.datname = current_database() AND l.relation = i.indrelid)`
 
 // indexProblems finds what an interrupted or failed CREATE INDEX CONCURRENTLY has left. IF NOT EXISTS takes such an index for complete.
-func (s *Store) indexProblems(ctx context.Context) (problems []string, err error) {
+func (s *engine) indexProblems(ctx context.Context) (problems []string, err error) {
 	var indexes []string
 	if err := (catalog{s}).query(ctx, asTexts(invalidIndexes), nil, &indexes); err != nil {
 		return nil, err
