@@ -5,10 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/japanese"
-
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -114,26 +110,6 @@ func TestWholeRowInOneCellIsNoRecord(t *testing.T) {
 		s.wantQuestion(file, "Tea,1\nJam,5", "omit=3")
 		wantPart(t, "as a record", s.importedSamples(file, "omit=-"), "3,,,This row has far fewer cells")
 	}
-}
-
-func TestEncodingIsAskedUnlessTheFileProvesIt(t *testing.T) {
-	s := withSamples(t)
-	for _, c := range []struct {
-		name, text string
-		encoding   encoding.Encoding
-	}{
-		{"Windows-1252", "Müller", charmap.Windows1252}, {"Windows-1250", "Łukasz", charmap.Windows1250},
-		{"Windows-1251", "Щука", charmap.Windows1251}, {"Mac Roman", "Zoë", charmap.Macintosh}, {"Shift-JIS", "山田ポ表", japanese.ShiftJIS},
-	} {
-		content, err := c.encoding.NewEncoder().String("A,Town\n" + c.text + ",Rome")
-		must(t, err)
-		wantPart(t, "answers", s.importedSamples(content), c.text+" "+c.name)
-		s.wantQuestion(content, c.text, "encoding="+c.name)
-	}
-	s.wantQuestion(bom+"A\nZo\xEB", "Zoë", "encoding=Windows-1252")
-	const mixed = "A\nCafé\nZo\xEB"
-	wantPart(t, "two encodings", s.importedSamples(mixed), "Zoë · CafÃ© Windows-1252")
-	wantPart(t, "two encodings as UTF-8", s.importedSamples(mixed, "encoding=UTF-8"), "A character of this cell is lost")
 }
 
 func TestHeadIsAskedUnlessTheFileProvesIt(t *testing.T) {

@@ -155,9 +155,10 @@ func TestImportUnderARowGivesItToRowsWithoutAReference(t *testing.T) {
 func TestUnreadableFileIsRefusedWithItsCause(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
 		for content, cause := range map[string]string{
-			"PK\x03\x04\x14\x00":   "spreadsheet's own format",
-			"\xD0\xCF\x11\xE0\xA1": "spreadsheet's own format",
-			"<html><table>":        "web page",
+			"PK\x03\x04\x14\x00":    "spreadsheet's own format",
+			"\x89PNG\r\n\x1a\n\x00": "This is no CSV file",
+			"\xD0\xCF\x11\xE0\xA1":  "spreadsheet's own format",
+			"<html><table>":         "web page",
 			"Name,Sum\n" + strings.Repeat("Tea,12.31\nJam,7.17\nAll,19.48\n", 20_001): "lines that look like totals",
 			"Name\n":  "no rows",
 			" \n,,\n": "empty",

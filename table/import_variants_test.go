@@ -145,7 +145,6 @@ func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
 			"\"Shop\nA,B\nTea,1":                            "H\r\nTea,1,",
 			"sep=;\nA;B\nTea, green;1":                      "H\r\n\"Tea, green\",1,",
 			"A,B\nTea,1\n\"Mill,2\"\nJam,5":                 "3,,,This row has far fewer cells",
-			"A\nCaf\uFFFD":                                  "2,A,Caf\uFFFD,\"A character of this cell is lost.",
 			"A,B,D\nTea,1.9999999999999998,$-\nJam,7,$ -  ": "\nTea,2,,0.00,,,,\r\nJam,7,,0.00,",
 			"Nr,A\n1,Tea\n2,Jam\n3,Oil":                     "\nOil,",
 		} {

@@ -37,7 +37,10 @@ func TestS17_DeclaredCharsetIsDecoded(t *testing.T) {
 	for _, tc := range []struct{ contentType, body, want string }{
 		{form + "; charset=ISO-8859-1", "body=Gr%FC%DFe+%80", "Grüße €"},
 		{form + `;charset="latin1"`, "body=Gr\xfc\xdfe", "Grüße"},
-		{form + "; charset=ISO-8859-1", "body=Gr%C3%BC%C3%9Fe", "Grüße"},
+		{form + "; charset=utf8", "body=Gr%C3%BC%C3%9Fe", "Grüße"},
+		{form + "; charset=ISO-8859-1", "body=Hello", "Hello"},
+		{form + "; charset=Shift_JIS", "body=%8E%52%93%63", "山田"},
+		{"multipart/form-data; boundary=b; charset=ISO-8859-1", part + "Content-Type: text/plain; charset=UTF-8\r\n\r\nGrüße\r\n--b--", "Grüße"},
 		{form + "; charset=iso-8859-15", "body=%A4", "€"},
 		{form + "; charset=windows-1251", "body=%E4%E0", "да"},
 		{"application/json; charset=ISO-8859-1", "{\"body\":\"Gr\xfc\xdfe\"}", "Grüße"},
@@ -47,6 +50,23 @@ func TestS17_DeclaredCharsetIsDecoded(t *testing.T) {
 		wantAnswer(t, tc.contentType, post(t, h, "/", tc.body, with(wantsJSON, "Content-Type", tc.contentType)), 200, `"`+tc.want+"|")
 	}
 	wantAnswer(t, "no charset", post(t, h, "/", "body=Gr%FC%DFe", wantsJSON), 422, "characters that are not allowed")
+}
+
+func TestS17_WrongOrUnknownCharsetIsRefused(t *testing.T) {
+	h := echoMemo(t)
+	const form, part = "application/x-www-form-urlencoded", "--b\r\nContent-Disposition: form-data; name=body\r\n"
+	for contentType, body := range map[string]string{
+		form + "; charset=klingon":             "body=Gr%FC%DFe",
+		form + "; charset=ISO-8859-1":          "body=Gr%C3%BC%C3%9Fe",
+		form + "; charset=Shift_JIS":           "body=Gr%FC",
+		"application/json; charset=klingon":    `{"body":"x"}`,
+		"application/json; charset=ISO-8859-1": `{"body":"Grüße"}`,
+		"multipart/form-data; boundary=b":      part + "Content-Type: text/plain; charset=US-ASCII\r\n\r\nGrüße\r\n--b--",
+	} {
+		wantAnswer(t, contentType, post(t, h, "/", body, with(wantsJSON, "Content-Type", contentType)), 415, "send it in UTF-8")
+	}
+	notUTF8 := post(t, h, "/", "{\"body\":\"Gr\xfc\xdfe\"}", with(wantsJSON, "Content-Type", "application/json; charset=UTF-8"))
+	wantAnswer(t, "JSON that is not UTF-8", notUTF8, 400, "malformed")
 }
 
 func TestBodyThatAMiddlewareHasReadIsNoEmptyForm(t *testing.T) {

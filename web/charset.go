@@ -1,50 +1,63 @@
 package web
 
 import (
+	"bytes"
+	"cmp"
+	"fmt"
 	"mime"
 	"net/http"
-	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/lockstep-go/lockstep/internal/texts"
 )
 
-// charset is a declared encoding with one byte for each character. The zero value stands for UTF-8, and for those that are not known.
-type charset struct{ table *charmap.Charmap }
+var textWrongCharset = texts.New("The charset of this request is unknown or does not fit its text. Please send it in UTF-8, and declare that.")
 
-// charsets has the encodings by their names, in lower case and without separators.
-var charsets = map[string]*charmap.Charmap{
-	// Browsers read these as Windows-1252, which has letters where they have control characters.
-	"iso88591": charmap.Windows1252, "latin1": charmap.Windows1252, "windows1252": charmap.Windows1252, "cp1252": charmap.Windows1252,
-
-	"iso88592": charmap.ISO8859_2, "iso88595": charmap.ISO8859_5, "iso88597": charmap.ISO8859_7, "iso88599": charmap.Windows1254,
-	"iso885915": charmap.ISO8859_15, "koi8r": charmap.KOI8R,
-	"windows1250": charmap.Windows1250, "windows1251": charmap.Windows1251, "windows1253": charmap.Windows1253, "windows1254": charmap.Windows1254,
-}
-
-var separators = strings.NewReplacer("-", "", "_", "")
+// charset is a name that browsers know for an encoding. The zero value stands for UTF-8.
+type charset string
 
 // charsetOf returns the charset of the header Content-Type.
 func charsetOf(h http.Header) charset {
 	_, parameters, _ := mime.ParseMediaType(h.Get("Content-Type"))
-	return charset{charsets[separators.Replace(strings.ToLower(parameters["charset"]))]}
+	return charset(parameters["charset"])
 }
 
-// decode returns a text in UTF-8. Valid UTF-8 stays as it is, because some clients declare ISO-8859-1 for whatever they send.
-func (c charset) decode(text []byte) []byte {
-	if c.table == nil || utf8.Valid(text) {
-		return text
+// decode returns a text in UTF-8, or an *Error. It leaves the check of a text that is declared as UTF-8 to the decoding of its field.
+func (c charset) decode(text []byte) ([]byte, error) {
+	declared, err := htmlindex.Get(cmp.Or(string(c), "utf-8"))
+	if err != nil {
+		return nil, c.refuse("is unknown")
 	}
-	decoded := make([]byte, 0, 2*len(text))
-	for _, b := range text {
-		decoded = utf8.AppendRune(decoded, c.table.DecodeByte(b))
+	if declared == unicode.UTF8 {
+		return text, nil
 	}
-	return decoded
+	// Some clients declare ISO-8859-1 for whatever they send. Such a charset reads any bytes, and would store ü as Ã¼.
+	if _, hasSingleBytes := declared.(*charmap.Charmap); hasSingleBytes && utf8.Valid(text) && utf8.RuneCount(text) < len(text) {
+		return nil, c.refuse("is declared for a text in UTF-8")
+	}
+	decoded, err := declared.NewDecoder().Bytes(text)
+	if err != nil || bytes.ContainsRune(decoded, utf8.RuneError) {
+		return nil, c.refuse("lacks a character of the text")
+	}
+	return decoded, nil
 }
 
-func (c charset) decodeText(text string) string {
-	if c.table == nil {
-		return text
+func (c charset) refuse(reason string) error {
+	cause := fmt.Errorf("the charset %q %s", clip(string(c)), reason)
+	return &Error{Status: http.StatusUnsupportedMediaType, Code: CodeUnsupportedType, Text: textWrongCharset, Cause: cause}
+}
+
+// addEncodedValue is addValue for a name and a value in a charset.
+func (p *post) addEncodedValue(c charset, name, value string) error {
+	decodedName, wrongName := c.decode([]byte(name))
+	decodedValue, wrongValue := c.decode([]byte(value))
+	if err := cmp.Or(wrongName, wrongValue); err != nil {
+		return err
 	}
-	return string(c.decode([]byte(text)))
+	p.addValue(string(decodedName), string(decodedValue))
+	return nil
 }

@@ -93,7 +93,7 @@ func examine(head []byte, named []format) content {
 	}
 
 	isNamedAsText := slices.ContainsFunc(named, format.isText)
-	text, isEncoded := decodeText(c.head, isNamedAsText)
+	text, hasMark := decodeText(c.head)
 	switch {
 	case c.typ == pdf:
 		return c
@@ -101,10 +101,12 @@ func examine(head []byte, named []format) content {
 		c.isText = isMostlyText(text) && bytes.IndexByte(text, 0) < 0
 	case c.typ == Unknown:
 		c.isText = isNamedAsText && isMostlyText(text)
+	case c.typ == plain && !isMostlyText(text): // any byte order mark is enough for the detector, and examineText would miss a page in UTF-32
+		c.typ = Unknown
 	case isA(c.typ, plain):
 		c.isText = true
 	default: // a text can begin like any signature
-		c.isText = isCleanText(text) && (isNamedAsText || isEncoded)
+		c.isText = isCleanText(text) && (isNamedAsText || hasMark)
 	}
 	if !c.isText {
 		c.unlikely = append(c.unlikely, asSound(head, c.typ)...)

@@ -64,8 +64,7 @@ func savedAs(text string) []string {
 	saved := []string{text, withCRLF, "\uFEFF" + withCRLF, strings.ReplaceAll(text, "ü", "\xfc")}
 	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
 		in16, _ := binary.Append(nil, order, utf16.Encode([]rune("\uFEFF"+withCRLF)))
-		in32, _ := binary.Append(nil, order, []rune("\uFEFF"+text))
-		saved = append(saved, string(in16), string(in32))
+		saved = append(saved, string(in16))
 	}
 	return saved
 }
@@ -151,7 +150,20 @@ func TestS42_TextIsAcceptedInEachEncoding(t *testing.T) {
 			}
 		}
 	}
-	checkAccepted(t, sample{"a.csv", "a\x00,\x00b\x00\n\x00", "text/csv"}) // UTF-16 without a mark
+}
+
+func TestS42_PageInAnEncodingThatIsNotReadGetsNoTypeThatRuns(t *testing.T) {
+	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+		unmarked, _ := binary.Append(nil, order, utf16.Encode([]rune(declaration+drawing)))
+		in32, _ := binary.Append(nil, order, []rune("\uFEFF"+declaration+drawing))
+		for _, content := range []string{string(unmarked), string(in32)} {
+			for _, name := range []string{"a.xml", "a.svg", "a.html", "a.gpx", "a.csv"} {
+				if got := choose(t, "", name, content); got != plain && got != Unknown {
+					t.Errorf("%s with %.40q is stored as %q", name, content, got)
+				}
+			}
+		}
+	}
 }
 
 func TestS42_HeadCanEndWithinACharacter(t *testing.T) {

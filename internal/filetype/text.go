@@ -2,52 +2,17 @@ package filetype
 
 import (
 	"bytes"
-	"encoding/binary"
 	"regexp"
 	"strings"
-	"unicode/utf16"
-	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
-// decodeText returns head without a byte order mark, and converts UTF-16 and UTF-32 to UTF-8. It reports whether it has done either.
-// If guess is set, it also recognizes UTF-16 without a mark. The head can end within a character.
-func decodeText(head []byte, guess bool) (text []byte, isEncoded bool) {
-	if rest, ok := bytes.CutPrefix(head, []byte("\uFEFF")); ok {
-		return rest, true
-	}
-	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
-		switch {
-		case len(head) >= 4 && order.Uint32(head) == 0xFEFF:
-			return fromUTF32(head[4:], order), true
-		case len(head) >= 2 && order.Uint16(head) == 0xFEFF:
-			return fromUTF16(head[2:], order), true
-		case guess && beginsAsUTF16(head, order):
-			return fromUTF16(head, order), true
-		}
-	}
-	return head, false
-}
-
-// beginsAsUTF16 reports whether the first two characters are from Latin-1 if head is read as UTF-16.
-func beginsAsUTF16(head []byte, order binary.ByteOrder) bool {
-	isLatin := func(unit uint16) bool { return unit >= '\t' && unit <= 0xFF }
-	return len(head) >= 4 && isLatin(order.Uint16(head)) && isLatin(order.Uint16(head[2:]))
-}
-
-func fromUTF16(encoded []byte, order binary.ByteOrder) []byte {
-	var units []uint16
-	for ; len(encoded) >= 2; encoded = encoded[2:] {
-		units = append(units, order.Uint16(encoded))
-	}
-	return []byte(string(utf16.Decode(units)))
-}
-
-func fromUTF32(encoded []byte, order binary.ByteOrder) []byte {
-	var text []byte
-	for ; len(encoded) >= 4; encoded = encoded[4:] {
-		text = utf8.AppendRune(text, rune(order.Uint32(encoded)))
-	}
-	return text
+// decodeText returns head without a byte order mark, and reports whether it had one. After the mark of UTF-16, it converts head to UTF-8.
+func decodeText(head []byte) (text []byte, hasMark bool) {
+	text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), head) // it replaces a character within which the head ends
+	return text, !bytes.Equal(text, head)
 }
 
 // isCleanText reports whether text has no unusual control characters. Its encoding can be any that includes ASCII.

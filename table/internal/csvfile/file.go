@@ -1,7 +1,8 @@
 // Package csvfile reads a CSV file as people save it, and writes one as their spreadsheets expect it.
 //
-// [Open] guesses the encoding, the separator, the head and the totals. It says which of these guesses the file does not prove, and takes a
-// [Choice] in place of each. It knows nothing of what the cells mean. Its memory does not grow with the file. A [Dialect] writes rows.
+// [Open] reads UTF-8 and byte order marks, and needs a [Choice] for any other encoding. It guesses the separator, the head and the totals,
+// says which of these guesses the file does not prove, and takes a Choice in place of each. It knows nothing of what the cells mean. Its
+// memory does not grow with the file. A [Dialect] writes rows.
 package csvfile
 
 import (
@@ -13,7 +14,7 @@ import (
 	"strings"
 	"unicode"
 
-	"golang.org/x/text/encoding"
+	"golang.org/x/text/transform"
 )
 
 // MaxColumns limits the cells of the head.
@@ -46,7 +47,7 @@ type Choice struct {
 
 // Survey is what a user needs to check the guesses about a file. It is the same whether they have chosen or not.
 type Survey struct {
-	Spellings      []Spelling `json:"spellings,omitempty"` // none for UTF-16 and UTF-32
+	Spellings      []Spelling `json:"spellings,omitempty"` // none if a byte order mark or plain ASCII leaves no choice
 	DoubtsEncoding bool       `json:"doubts_encoding,omitempty"`
 
 	Start      []Line `json:"start"` // the rows that can be the head
@@ -86,16 +87,23 @@ type File struct {
 	Count int      // of the rows below the head
 
 	content  func() io.Reader
-	encoding encoding.Encoding
-	isPadded bool // a space follows each separator
+	decoder  func() transform.Transformer // nil until the encoding is known
+	isPadded bool                         // a space follows each separator
 }
 
-// Open reads the whole content, which a function returns from its start. The error is a *Refusal if the content is at fault. The file then
-// has what Open had found before.
+// ErrUnknownEncoding is the error of Open for a file whose encoding the user has to choose among the Spellings.
+var ErrUnknownEncoding = errors.New("the file does not show its encoding")
+
+// Open reads the whole content, which a function returns from its start. The error is a *Refusal if the content is at fault. With that or
+// ErrUnknownEncoding, the file has what Open had found before.
 func Open(content func() io.Reader, expected Heads, chosen Choice) (*File, error) {
 	f := &File{content: content}
-	if err := f.findEncoding(chosen.Encoding); err != nil {
+	if err := f.chooseDecoder(chosen.Encoding); err != nil {
 		return f, err
+	}
+	if f.decoder == nil { // a wrong encoding would also give wrong rows and refusals
+		f.DoubtsHead = true
+		return f, ErrUnknownEncoding
 	}
 	if err := f.findHead(expected, chosen); err != nil {
 		return f, err

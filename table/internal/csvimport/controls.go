@@ -99,12 +99,12 @@ func withoutUnneeded(controls ...Control) []Control {
 	return slices.DeleteFunc(controls, func(c Control) bool { return c.Name == "" })
 }
 
-// Controls returns what the page of a waiting import offers. It leaves out what depends on a head that is not known yet.
+// Controls returns what the page of a waiting import offers. It leaves out what depends on an encoding or a head that is not known yet.
 func (imp Import) Controls(into *rows.Importer) (c Controls) {
 	r := newReader(imp, into)
 	if imp.Earlier == nil {
 		encoding, head := r.encodingControl(), r.headControl()
-		if encoding.Question != "" && head.Question != "" { // the right encoding may show the names
+		if encoding.Question != "" { // all else depends on it
 			return Controls{File: []Control{encoding}}
 		}
 		if c.File = withoutUnneeded(encoding, r.separatorControl(), head); head.Question != "" {
@@ -142,11 +142,14 @@ func (r reader) encodingControl() Control {
 	encoding := r.imp.Format.Encoding
 	c := Control{Name: controlEncoding, Label: r.say(textEncoding), Value: encoding, Question: r.say(textAskEncoding)}
 	for _, s := range r.imp.Survey.Spellings {
-		if o := (Option{s.Encoding, s.Encoding, strings.Join(s.Words, " · ")}); r.imp.Survey.DoubtsEncoding && r.imp.Answers[c.Name] == "" {
-			c.Options = append(c.Options, Option{o.Value, o.Detail, o.Label}) // the words answer the question
-		} else {
-			c.Options = append(c.Options, o)
+		o := Option{Value: s.Encoding, Label: s.Encoding, Detail: strings.Join(s.Lines, " · ")}
+		if r.imp.Survey.DoubtsEncoding && r.imp.Answers[c.Name] == "" { // the line answers the question
+			o.Label, o.Detail = o.Detail, s.Encoding
+			if script := s.Script(); script != "" {
+				o.Detail = r.say(script) + " (" + s.Encoding + ")"
+			}
 		}
+		c.Options = append(c.Options, o)
 	}
 	if c.Options == nil {
 		c.Options = []Option{{Value: encoding, Label: encoding}}

@@ -35,7 +35,8 @@ func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, co
 	}
 	fromStart := func() io.Reader { return &rewound{ReadSeeker: content} }
 	file, err := openFile(fromStart, into, csvfile.Choice{})
-	if err != nil {
+	needsEncoding := errors.Is(err, csvfile.ErrUnknownEncoding)
+	if err != nil && !needsEncoding {
 		return "", err
 	}
 	imp.ID, imp.State, imp.Uploaded = rand.Text(), Uploading, time.Now().UTC()
@@ -44,6 +45,9 @@ func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, co
 	}
 	if err := e.saveFile(ctx, imp, fromStart()); err != nil {
 		return "", err
+	}
+	if needsEncoding {
+		return imp.ID, e.askWithoutRows(ctx, imp, file, "")
 	}
 	return imp.ID, e.divide(ctx, into, imp, file)
 }
@@ -98,8 +102,10 @@ func (r run) readAgain(ctx context.Context) error {
 	imp := r.imp
 	file, err := openFile(r.storedFile(ctx, imp.ID), r.into, imp.choice())
 	if refusal, ok := errors.AsType[*csvfile.Refusal](err); ok {
-		imp.Format, imp.Survey, imp.Rows, imp.Refusal = file.Format, file.Survey, 0, refusal.In(r.into.Locale)
-		return r.moveTo(ctx, imp.in(Asking))
+		return r.askWithoutRows(ctx, imp, file, refusal.In(r.into.Locale))
+	}
+	if errors.Is(err, csvfile.ErrUnknownEncoding) {
+		return r.askWithoutRows(ctx, imp, file, "")
 	}
 	if err != nil {
 		return err
@@ -108,6 +114,12 @@ func (r run) readAgain(ctx context.Context) error {
 		maps.DeleteFunc(imp.Answers, func(name, _ string) bool { return strings.HasPrefix(name, "columns.") })
 	}
 	return r.divide(ctx, r.into, imp, file)
+}
+
+// askWithoutRows waits for answers with which the file can be read. The refusal is "" if only its encoding is missing.
+func (e *Engine) askWithoutRows(ctx context.Context, imp Import, file *csvfile.File, refusal string) error {
+	imp.Format, imp.Survey, imp.Rows, imp.Refusal = file.Format, file.Survey, 0, refusal
+	return e.moveTo(ctx, imp.in(Asking))
 }
 
 // divide stores the records of a file in pieces, matches its columns, and moves the import to its first state.
