@@ -6,9 +6,9 @@ import (
 	_ "embed"
 	"fmt"
 
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/collation"
 	"github.com/lockstep-go/lockstep/table/internal/search"
-	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
 //go:embed tables.sql
@@ -25,11 +25,11 @@ func Prepare(ctx context.Context, db *sql.DB, locale *Locale) error {
 	if err != nil {
 		return err
 	}
-	isPostgres, err := statement.IsPostgres(ctx, db)
+	dialect, err := sqldialect.Of(ctx, db)
 	if err != nil {
 		return err
 	}
-	if !isPostgres {
+	if dialect == sqldialect.SQLite {
 		collation.SetOnSQLite(filled.Tag)
 		return nil
 	}
@@ -48,15 +48,11 @@ const oneAtATime = `SELECT pg_advisory_xact_lock(hashtext('lockstep table'));`
 //
 // If a table has a History and its scope has a Column, add that column to row_history and deleted_rows in a migration.
 func CreateTables(ctx context.Context, db *sql.DB) error {
-	isPostgres, err := statement.IsPostgres(ctx, db)
+	dialect, err := sqldialect.Of(ctx, db)
 	if err != nil {
 		return err
 	}
-	script := tablesSQL
-	if isPostgres {
-		script = oneAtATime + script
-	}
-	if _, err := db.ExecContext(ctx, script); err != nil {
+	if _, err := db.ExecContext(ctx, dialect.Choose("", oneAtATime)+tablesSQL); err != nil {
 		return fmt.Errorf("create the tables for files, imports and histories: %w", err)
 	}
 	return nil

@@ -13,13 +13,13 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
 	"github.com/lockstep-go/lockstep/table/internal/purge"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
-	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/table/internal/storedfile"
 	"github.com/lockstep-go/lockstep/web/files"
 )
@@ -64,7 +64,7 @@ func NewEngine(ctx context.Context, cfg Config) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("table.NewEngine: %w", err)
 	}
-	isPostgres, err := statement.IsPostgres(ctx, cfg.DB)
+	dialect, err := sqldialect.Of(ctx, cfg.DB)
 	if err != nil {
 		return nil, fmt.Errorf("table.NewEngine: %w", err)
 	}
@@ -73,7 +73,7 @@ func NewEngine(ctx context.Context, cfg Config) (*Engine, error) {
 	return &Engine{
 		cfg:     cfg,
 		host:    h,
-		imports: csvimport.New(cfg.DB, isPostgres, h),
+		imports: csvimport.New(cfg.DB, dialect, h),
 		files:   storedfile.NewCleaner(cfg.DB, cfg.Files, h),
 		purges:  purge.New(cfg.DB, locale, h),
 	}, nil

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 )
 
@@ -69,7 +70,7 @@ func (r run) inBatches(ctx context.Context, end int, after State, work func(cont
 // mayContinue reports whether a batch has time for more rows. On SQLite, it makes way for a request that is about to write.
 func (e *Engine) mayContinue(start time.Time) bool {
 	elapsed := time.Since(start)
-	return elapsed < batchTime && (e.isPostgres || elapsed < leastBatchTime || e.writingRequests.Load() == 0)
+	return elapsed < batchTime && (e.database == sqldialect.Postgres || elapsed < leastBatchTime || e.writingRequests.Load() == 0)
 }
 
 // Middleware counts the requests that may write.

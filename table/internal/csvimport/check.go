@@ -162,7 +162,7 @@ func (r run) uniqueValues(ctx context.Context, findings []finding) ([]rows.Uniqu
 	for i, f := range findings {
 		decoded[i] = f.ImportedRow
 	}
-	return r.into.UniqueValues(ctx, r.db, r.isPostgres, decoded)
+	return r.into.UniqueValues(ctx, r.db, decoded)
 }
 
 // checkUniqueValues refuses the values that another stored row or an earlier row has. It returns the values of the findings that stay without

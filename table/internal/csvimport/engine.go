@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
@@ -57,18 +58,18 @@ const (
 
 // Engine runs the imports of all lists. It is safe for concurrent use.
 type Engine struct {
-	db         *sql.DB
-	isPostgres bool
-	host       Host
-	job        *actors.JobType[Step]
-	turn       chan struct{} // on SQLite, it is full while an import writes or pauses
+	db       *sql.DB
+	database sqldialect.Dialect
+	host     Host
+	job      *actors.JobType[Step]
+	turn     chan struct{} // on SQLite, it is full while an import writes or pauses
 
 	writingRequests atomic.Int64
 }
 
 // New returns the engine of a program.
-func New(db *sql.DB, isPostgres bool, host Host) *Engine {
-	return &Engine{db: db, isPostgres: isPostgres, host: host, job: defineJob("import_rows"), turn: make(chan struct{}, 1)}
+func New(db *sql.DB, database sqldialect.Dialect, host Host) *Engine {
+	return &Engine{db: db, database: database, host: host, job: defineJob("import_rows"), turn: make(chan struct{}, 1)}
 }
 
 // defineJob gets a name that is stored with each job.
@@ -221,7 +222,7 @@ func (e *Engine) writeAtStep(ctx context.Context, imp Import, work func(context.
 // write calls work in a transaction. SQLite has one writer at a time, and a waiting connection only asks again now and then. So
 // imports take turns there, and leave a gap after each transaction.
 func (e *Engine) write(ctx context.Context, work func(context.Context, *sql.Tx) error) error {
-	if e.isPostgres {
+	if e.database == sqldialect.Postgres {
 		return e.host.Transact(ctx, work)
 	}
 	select {

@@ -36,7 +36,7 @@ func (e *Engine) readTarget(ctx context.Context, into *rows.Importer, ref Ref) (
 		return t, err
 	}
 	if t.MayUpdate, err = e.host.Allows(ctx, ref, MayUpdate); t.MayUpdate {
-		t.KeyFields, err = into.KeyFields(ctx, e.db, e.isPostgres)
+		t.KeyFields, err = into.KeyFields(ctx, e.db)
 	}
 	return t, err
 }

@@ -124,7 +124,7 @@ func (s *storer) addGroup(ctx context.Context, b *batch, rest []csvfile.Row) (pa
 	if len(group) == 0 {
 		return passed, nil
 	}
-	ids, err := s.into.InsertAll(ctx, b.tx, s.isPostgres, group)
+	ids, err := s.into.InsertAll(ctx, b.tx, group)
 	if ids == nil {
 		s.singleUntil = b.next.Position + passed
 		return 0, err

@@ -80,5 +80,5 @@ func (r run) readTargets(ctx context.Context, digests []digest) (targets, error)
 
 // insertAll adds rows to a table with its list of columns. It leaves out those that the table has.
 func (e *Engine) insertAll(ctx context.Context, tx *sql.Tx, into string, values [][]any) error {
-	return statement.WriteLists(ctx, tx, e.isPostgres, "INSERT INTO "+into+" VALUES ", " ON CONFLICT DO NOTHING", values)
+	return statement.WriteLists(ctx, tx, "INSERT INTO "+into+" VALUES ", " ON CONFLICT DO NOTHING", values)
 }

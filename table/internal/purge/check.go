@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/table/internal/foreignkey"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -38,22 +39,22 @@ func (p *plan) isLarge(ctx context.Context, db statement.Querier) (bool, error) 
 }
 
 // followsFromRoot selects the same rows as refersToRoot. SQLite then searches from the root down, and reads no rows of other roots.
-func (p *plan) followsFromRoot(k foreignKey) string {
-	if p.isRoot(k.parent()) {
+func (p *plan) followsFromRoot(k *foreignkey.Key) string {
+	if p.isRoot(k.Parent) {
 		return p.refersToRoot(k)
 	}
-	return k.refersTo(p.followsFromRoot(p.paths[k.parent()]))
+	return k.RefersTo(p.followsFromRoot(p.paths[k.Parent]))
 }
 
 // check returns the name of a table whose foreign key would keep the root from being deleted, or "". It returns the database's error if a
 // trigger protects the first row of a table.
 func (p *plan) check(ctx context.Context, tx *sql.Tx) (user string, err error) {
 	for _, k := range p.keys {
-		if !k.restricts() || p.staysBelowRoot(k) {
+		if !k.Restricts() || p.staysBelowRoot(k) {
 			continue
 		}
 		if isUsed, err := p.isUsedThrough(ctx, tx, k); isUsed || err != nil {
-			return strings.Trim(k.child(), `"`), err
+			return strings.Trim(k.Child, `"`), err
 		}
 	}
 	for _, table := range slices.Sorted(maps.Keys(p.paths)) {
@@ -65,11 +66,11 @@ func (p *plan) check(ctx context.Context, tx *sql.Tx) (user string, err error) {
 }
 
 // isUsedThrough reports whether a row that would stay refers to one that would be deleted.
-func (p *plan) isUsedThrough(ctx context.Context, db statement.Querier, k foreignKey) (bool, error) {
-	for _, owner := range p.owners(k.parent()) {
-		q := statement.Query{Select: "1", From: k.child()}
-		q.Where(k.refersTo(p.refersToRoot(owner)), p.root.ID)
-		for _, own := range p.owners(k.child()) {
+func (p *plan) isUsedThrough(ctx context.Context, db statement.Querier, k *foreignkey.Key) (bool, error) {
+	for _, owner := range p.owners(k.Parent) {
+		q := statement.Query{Select: "1", From: k.Child}
+		q.Where(k.RefersTo(p.refersToRoot(owner)), p.root.ID)
+		for _, own := range p.owners(k.Child) {
 			q.Where("("+p.refersToRoot(own)+") IS NOT TRUE", p.root.ID)
 		}
 		if found, err := statement.Value[any](ctx, db, q); found != nil || err != nil {
@@ -102,11 +103,11 @@ func (p *plan) tryDelete(ctx context.Context, tx *sql.Tx, q statement.Query) err
 // hasSmallCascade reports whether a DELETE with a condition would change at most partRows rows through each key.
 func (p *plan) hasSmallCascade(ctx context.Context, db statement.Querier, table, condition string, arg any, depth int) (bool, error) {
 	for _, k := range p.keys {
-		if k.parent() != table || k.restricts() {
+		if k.Parent != table || k.Restricts() {
 			continue
 		}
-		q := statement.Query{Select: "1", From: k.child()}
-		q.Where(k.refersTo(condition), arg)
+		q := statement.Query{Select: "1", From: k.Child}
+		q.Where(k.RefersTo(condition), arg)
 		found, err := statement.Values[any](ctx, db, q, statement.Limit(partRows+1, 0))
 		switch {
 		case err != nil:
@@ -116,7 +117,7 @@ func (p *plan) hasSmallCascade(ctx context.Context, db statement.Querier, table,
 		case len(found) > partRows || depth == 0:
 			return false, nil
 		}
-		if isSmall, err := p.hasSmallCascade(ctx, db, k.child(), k.refersTo(condition), arg, depth-1); err != nil || !isSmall {
+		if isSmall, err := p.hasSmallCascade(ctx, db, k.Child, k.RefersTo(condition), arg, depth-1); err != nil || !isSmall {
 			return false, err
 		}
 	}

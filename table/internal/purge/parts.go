@@ -32,8 +32,8 @@ func (p *plan) empty(ctx context.Context, tx *sql.Tx, names []string) error {
 	}
 	for i := 0; i < len(tables); i++ {
 		for _, k := range p.keys {
-			if k.parent() == tables[i] && p.paths[k.child()] != nil && p.clearable(k) == "" && !slices.Contains(tables, k.child()) {
-				tables = append(tables, k.child())
+			if k.Parent == tables[i] && p.paths[k.Child] != nil && p.clearable(k) == "" && !slices.Contains(tables, k.Child) {
+				tables = append(tables, k.Child)
 			}
 		}
 	}

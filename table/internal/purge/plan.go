@@ -3,19 +3,19 @@ package purge
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/table/internal/foreignkey"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
 // plan knows the rows that ON DELETE CASCADE would delete with a root. It has the names of tables as SQL needs them.
 type plan struct {
 	root  Root
-	keys  []foreignKey
-	paths map[string]foreignKey // by table, the first key of the shortest cascade that leads from it to the root's table
+	keys  []*foreignkey.Key
+	paths map[string]*foreignkey.Key // by table, the first key of the shortest cascade that leads from it to the root's table
 }
 
 // step deletes the root's rows of a table. If it has a column, it only sets that to NULL.
@@ -24,18 +24,19 @@ type step struct {
 	rows          statement.Query
 }
 
-// newPlan finds the tables by their foreign keys.
+// newPlan finds the tables by their foreign keys. It leaves out those from which the application may not delete.
 func newPlan(ctx context.Context, db statement.Querier, root Root) (*plan, error) {
-	keys, err := readForeignKeys(ctx, db)
+	keys, err := foreignkey.All(ctx, db)
 	if err != nil {
-		return nil, fmt.Errorf("read the foreign keys: %w", err)
+		return nil, err
 	}
-	p := &plan{root: root, keys: keys, paths: map[string]foreignKey{}}
+	keys = slices.DeleteFunc(keys, func(k *foreignkey.Key) bool { return !k.MayDelete })
+	p := &plan{root: root, keys: keys, paths: map[string]*foreignkey.Key{}}
 	for {
-		next := map[string]foreignKey{}
+		next := map[string]*foreignkey.Key{}
 		for _, k := range keys {
-			if p.paths[k.child()] == nil && p.cascadesFromRoot(k) {
-				next[k.child()] = k
+			if p.paths[k.Child] == nil && p.cascadesFromRoot(k) {
+				next[k.Child] = k
 			}
 		}
 		if len(next) == 0 {
@@ -60,46 +61,46 @@ func (p *plan) tableNamed(name string) string {
 }
 
 // cascadesFromRoot reports whether the deletion of the root reaches another table through a key.
-func (p *plan) cascadesFromRoot(k foreignKey) bool {
-	if !k.cascades() || p.isRoot(k.child()) || k.child() == k.parent() {
+func (p *plan) cascadesFromRoot(k *foreignkey.Key) bool {
+	if !k.Cascades() || p.isRoot(k.Child) || k.Child == k.Parent {
 		return false
 	}
-	if p.isRoot(k.parent()) {
-		return len(k) == 1 && strings.Trim(k[0].Referred, `"`) == "id"
+	if p.isRoot(k.Parent) {
+		return k.LeadsToID()
 	}
-	return p.paths[k.parent()] != nil
+	return p.paths[k.Parent] != nil
 }
 
 // staysBelowRoot reports whether a key includes the root of both tables, as the keys of "lockstep generate" include the team.
-func (p *plan) staysBelowRoot(k foreignKey) bool {
-	child, parent := p.paths[k.child()], p.paths[k.parent()]
-	return child != nil && parent != nil && p.isRoot(child.parent()) && p.isRoot(parent.parent()) &&
-		slices.ContainsFunc(k, func(c keyColumn) bool { return child.has(c.Name) && parent.has(c.Referred) })
+func (p *plan) staysBelowRoot(k *foreignkey.Key) bool {
+	child, parent := p.paths[k.Child], p.paths[k.Parent]
+	return child != nil && parent != nil && p.isRoot(child.Parent) && p.isRoot(parent.Parent) &&
+		slices.ContainsFunc(k.Columns, func(c foreignkey.Column) bool { return child.Has(c.Name) && parent.Has(c.Referred) })
 }
 
 // owners returns the keys through which rows of a table are deleted with the root. The root itself has its id as such a key.
-func (p *plan) owners(table string) []foreignKey {
+func (p *plan) owners(table string) []*foreignkey.Key {
 	if p.isRoot(table) {
-		return []foreignKey{{{Child: table, Parent: table, Name: "id"}}}
+		return []*foreignkey.Key{{Child: table, Parent: table, Columns: []foreignkey.Column{{Name: "id"}}}}
 	}
-	return slices.DeleteFunc(slices.Clone(p.keys), func(k foreignKey) bool {
-		return k.child() != table || !p.cascadesFromRoot(k) || p.staysBelowRoot(k)
+	return slices.DeleteFunc(slices.Clone(p.keys), func(k *foreignkey.Key) bool {
+		return k.Child != table || !p.cascadesFromRoot(k) || p.staysBelowRoot(k)
 	})
 }
 
 // rowsOf selects the rows whose key refers to the root, or to one of its rows.
-func (p *plan) rowsOf(k foreignKey) statement.Query {
-	id := cmp.Or(k[0].RowID, k[0].Name)
-	q := statement.Query{Select: id, From: k.child(), ID: id}
+func (p *plan) rowsOf(k *foreignkey.Key) statement.Query {
+	id := cmp.Or(k.RowID, statement.Quote(k.Columns[0].Name))
+	q := statement.Query{Select: id, From: k.Child, ID: id}
 	q.Where(p.refersToRoot(k), p.root.ID)
 	return q
 }
 
-func (p *plan) refersToRoot(k foreignKey) string {
-	if p.isRoot(k.parent()) {
-		return k.child() + "." + k[0].Name + " = ?"
+func (p *plan) refersToRoot(k *foreignkey.Key) string {
+	if p.isRoot(k.Parent) {
+		return k.Child + "." + statement.Quote(k.Columns[0].Name) + " = ?"
 	}
-	return "EXISTS (SELECT 1 FROM " + k.parent() + " WHERE " + k.join() + " AND " + p.refersToRoot(p.paths[k.parent()]) + ")"
+	return "EXISTS (SELECT 1 FROM " + k.Parent + " WHERE " + k.Join(k.Child, k.Parent) + " AND " + p.refersToRoot(p.paths[k.Parent]) + ")"
 }
 
 // steps empties tables, each after those that refer to it. If rows refer to their own table, or tables to each other, it first clears those
@@ -129,11 +130,11 @@ func (p *plan) stepsOf(table string, emptied []string) []step {
 	}
 	var steps []step
 	for _, k := range p.keys {
-		if k.parent() != table || slices.Contains(emptied, k.child()) {
+		if k.Parent != table || slices.Contains(emptied, k.Child) {
 			continue
 		}
-		for _, owner := range p.owners(k.child()) {
-			clearing := step{table: k.child(), column: p.clearable(k), rows: p.rowsOf(owner)}
+		for _, owner := range p.owners(k.Child) {
+			clearing := step{table: k.Child, column: p.clearable(k), rows: p.rowsOf(owner)}
 			if clearing.column == "" {
 				return nil
 			}
@@ -148,10 +149,10 @@ func (p *plan) stepsOf(table string, emptied []string) []step {
 }
 
 // clearable returns a column of a key that can be NULL while its row still belongs to the root, or "".
-func (p *plan) clearable(k foreignKey) string {
-	for _, c := range k {
-		if c.IsNullable && !slices.ContainsFunc(p.owners(k.child()), func(owner foreignKey) bool { return owner.has(c.Name) }) {
-			return c.Name
+func (p *plan) clearable(k *foreignkey.Key) string {
+	for _, c := range k.Columns {
+		if c.IsClearable && !slices.ContainsFunc(p.owners(k.Child), func(owner *foreignkey.Key) bool { return owner.Has(c.Name) }) {
+			return statement.Quote(c.Name)
 		}
 	}
 	return ""

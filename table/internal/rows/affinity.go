@@ -6,6 +6,7 @@ import (
 	"regexp"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -22,7 +23,7 @@ func (t *Table) checkStaysText(ctx context.Context, tx *sql.Tx, c column, value 
 	if !c.isLoose || !sqliteNumber.MatchString(text) { // the columns of other tables are declared as text
 		return nil
 	}
-	if isPostgres, err := statement.IsPostgres(ctx, tx); isPostgres || err != nil {
+	if dialect, err := sqldialect.Of(ctx, tx); dialect != sqldialect.SQLite {
 		return err
 	}
 	var declared string

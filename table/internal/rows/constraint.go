@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -70,7 +71,7 @@ func (t *Table) isUniqueIndex(v statement.Violation, c column) bool {
 	switch {
 	case v.Kind != statement.Unique:
 		return false
-	case v.IsPostgres:
+	case v.Dialect == sqldialect.Postgres:
 		return v.Name == index[:min(len(index), maxIndexName)]
 	}
 	return v.Name == "index '"+index+"'" || strings.HasSuffix(" "+v.Name, " "+t.def.Name+"."+c.db)

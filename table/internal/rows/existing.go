@@ -16,6 +16,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -141,7 +142,7 @@ func (t *Table) explainExisting(v statement.Violation, err error) error {
 
 // fieldOf returns the one field that a violation concerns, or "". SQLite names the columns, or quotes the check.
 func (t *Table) fieldOf(v statement.Violation) string {
-	if v.Kind == "" || v.Kind == statement.ForeignKey || v.IsPostgres && v.Kind != statement.NotNull {
+	if v.Kind == "" || v.Kind == statement.ForeignKey || v.Dialect == sqldialect.Postgres && v.Kind != statement.NotNull {
 		return t.def.Existing.Constraints[v.Name]
 	}
 	text := strings.ReplaceAll(v.Name, t.def.Name+".", "")

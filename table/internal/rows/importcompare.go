@@ -119,13 +119,9 @@ func (im *Importer) CountColumns(ctx context.Context, db statement.Querier) (int
 
 // storedColumns reads the catalog once for each importer. A statement with * would need no catalog, but once PostgreSQL has prepared it,
 // it fails after a migration has added a column.
-func (im *Importer) storedColumns(ctx context.Context, db statement.Querier) ([]storedColumn, error) {
-	if im.stored != nil {
-		return im.stored, nil
-	}
-	isPostgres, err := statement.IsPostgres(ctx, db)
-	if err == nil {
-		im.stored, err = readStoredColumns(ctx, db, isPostgres, im.rows.def.Name)
+func (im *Importer) storedColumns(ctx context.Context, db statement.Querier) (_ []storedColumn, err error) {
+	if im.stored == nil {
+		im.stored, err = readStoredColumns(ctx, db, im.rows.def.Name)
 	}
 	return im.stored, err
 }

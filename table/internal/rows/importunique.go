@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -57,8 +58,8 @@ type importIndex struct {
 }
 
 // UniqueValues returns what the rows would add to the table's unique indexes.
-func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, isPostgres bool, rows []ImportedRow) ([]UniqueValue, error) {
-	indexes, err := im.readIndexes(ctx, db, isPostgres)
+func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, rows []ImportedRow) ([]UniqueValue, error) {
+	indexes, err := im.readIndexes(ctx, db)
 	if err != nil {
 		return nil, fmt.Errorf("read the indexes of %s: %w", im.rows.def.Name, err)
 	}
@@ -90,8 +91,8 @@ func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, isPo
 }
 
 // KeyFields returns the fields whose value names at most one stored row.
-func (im *Importer) KeyFields(ctx context.Context, db statement.Querier, isPostgres bool) (fields []string, err error) {
-	indexes, err := im.readIndexes(ctx, db, isPostgres)
+func (im *Importer) KeyFields(ctx context.Context, db statement.Querier) (fields []string, err error) {
+	indexes, err := im.readIndexes(ctx, db)
 	for _, index := range indexes {
 		if len(index.columns) == 1 && !slices.Contains(fields, index.field) {
 			fields = append(fields, index.field)
@@ -106,20 +107,20 @@ func (r ImportedRow) lacksValue(c column) bool {
 }
 
 // readIndexes leaves out an index with a column that the database, Insert or the hook fills, such as the id.
-func (im *Importer) readIndexes(ctx context.Context, db statement.Querier, isPostgres bool) ([]importIndex, error) {
+func (im *Importer) readIndexes(ctx context.Context, db statement.Querier) ([]importIndex, error) {
 	type definition struct {
 		Name string `db:"name"`
 		SQL  string `db:"definition"`
 	}
-	read := sqliteImportIndexes
-	if isPostgres {
-		read = postgresImportIndexes
-	}
-	definitions, err := ReadAll[definition](ctx, db, read, im.rows.def.Name)
+	dialect, err := sqldialect.Of(ctx, db)
 	if err != nil {
 		return nil, err
 	}
-	stored, err := readStoredColumns(ctx, db, isPostgres, im.rows.def.Name)
+	definitions, err := ReadAll[definition](ctx, db, dialect.Choose(sqliteImportIndexes, postgresImportIndexes), im.rows.def.Name)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := readStoredColumns(ctx, db, im.rows.def.Name)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ func (im *Importer) InsertsInBulk() bool {
 
 // InsertAll stores rows without problems, and returns their ids. If one of them is refused, it stores none and returns nil. The transaction
 // can then continue, and Insert says why.
-func (im *Importer) InsertAll(ctx context.Context, tx *sql.Tx, isPostgres bool, rows []ImportedRow) (ids []string, err error) {
+func (im *Importer) InsertAll(ctx context.Context, tx *sql.Tx, rows []ImportedRow) (ids []string, err error) {
 	r := im.rows.newWrite(Insert, "", nil, nil).all
 	err = statement.Try(ctx, tx, func() (err error) {
 		if err := errors.Join(r.checkWritable(), im.rows.checkAllReferences(ctx, tx, rows, r.checked)); err != nil {
@@ -42,7 +42,7 @@ func (im *Importer) InsertAll(ctx context.Context, tx *sql.Tx, isPostgres bool, 
 		if r.isExisting() {
 			ids, err = r.insertEach(ctx, tx, rows)
 		} else {
-			ids, err = r.insertTogether(ctx, tx, isPostgres, rows)
+			ids, err = r.insertTogether(ctx, tx, rows)
 		}
 		return err
 	})
@@ -88,7 +88,7 @@ func (r *Rows) insertEach(ctx context.Context, tx *sql.Tx, rows []ImportedRow) (
 }
 
 // insertTogether needs rows whose references are checked.
-func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, isPostgres bool, rows []ImportedRow) (ids []string, err error) {
+func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, rows []ImportedRow) (ids []string, err error) {
 	var names []string
 	values := make([][]any, len(rows))
 	now, shared := time.Now().UnixMicro(), rand.Text()[:sharedIDLength]
@@ -112,7 +112,7 @@ func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, isPostgres bool, 
 	}
 	start := "INSERT INTO " + statement.Quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES "
 	slog.DebugContext(ctx, "write rows", "sql", start+"...")
-	if err := statement.WriteLists(ctx, tx, isPostgres, start, "", values); err != nil {
+	if err := statement.WriteLists(ctx, tx, start, "", values); err != nil {
 		return nil, err
 	}
 	for _, f := range r.tags {

@@ -1,13 +1,16 @@
 package rows
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/foreignkey"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -25,35 +28,9 @@ var (
 
 // referrer is a table whose foreign keys keep rows from being deleted.
 type referrer struct {
-	Table  string `db:"table_name"`
-	From   string `db:"table_sql"`
-	Refers string `db:"refers_sql"` // a condition for its row under the alias referrer
+	Table, From string   // its name, and that as SQL needs it
+	Refers      []string // a condition for each key, with the alias referrer
 }
-
-// These statements find the referrers of the table $1 with the alias $2 in the catalog, which also knows the tables that have no Def.
-// If $3 is true, they include the foreign keys that would delete or change their rows.
-const (
-	sqliteReferrers = `
-		SELECT name AS table_name, format('"%w"', name) AS table_sql, group_concat(refers, ' OR ') AS refers_sql FROM (
-			SELECT t.name, group_concat(format('%s."%w" = referrer."%w"', $2, coalesce(k."to", c.name), k."from"), ' AND ') AS refers
-			FROM sqlite_schema t, pragma_foreign_key_list(t.name) k LEFT JOIN pragma_table_info($1) c ON c.pk = k.seq + 1
-			WHERE t.type = 'table' AND lower(k."table") = lower($1) AND ($3 OR k.on_delete IN ('NO ACTION', 'RESTRICT'))
-			GROUP BY t.name, k.id)
-		GROUP BY 1 ORDER BY 1`
-	postgresReferrers = `
-		SELECT t.relname AS table_name, t.oid::regclass::text AS table_sql, string_agg(DISTINCT refers, ' OR ') AS refers_sql
-		FROM pg_constraint k
-		JOIN pg_class t ON t.oid = coalesce(pg_partition_root(k.conrelid), k.conrelid)
-		CROSS JOIN LATERAL (
-			SELECT string_agg(format('%s.%I = referrer.%I', $2::text, referred.attname, a.attname), ' AND ') AS refers,
-				bool_and(has_column_privilege(t.oid, a.attname, 'SELECT')) AS is_readable
-			FROM unnest(k.conkey, k.confkey) AS pair (own, other)
-			JOIN pg_attribute a ON (a.attrelid, a.attnum) = (k.conrelid, pair.own)
-			JOIN pg_attribute referred ON (referred.attrelid, referred.attnum) = (k.confrelid, pair.other)) AS pairs
-		WHERE k.confrelid = to_regclass(quote_ident($1)) AND k.conparentid = 0
-			AND CASE WHEN k.confdeltype IN ('a', 'r') THEN is_readable ELSE $3 END
-		GROUP BY 1, 2 ORDER BY 1`
-)
 
 // explainUse returns the message for a delete that a foreign key has refused.
 func (r *Rows) explainUse(ctx context.Context, tx *sql.Tx, ids []string, refusal error) error {
@@ -121,18 +98,31 @@ func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) ([]referrer, error) {
 	return r.readReferrers(ctx, tx, r.keeps || r.isExisting() && !r.def.Existing.AllowsCascade)
 }
 
+// readReferrers returns the referrers by their names. With cascades, it includes the foreign keys that would delete or change their rows.
 func (r *Rows) readReferrers(ctx context.Context, tx *sql.Tx, withCascades bool) ([]referrer, error) {
-	read, err := statement.ByDatabase(ctx, tx, sqliteReferrers, postgresReferrers)
-	if err != nil {
-		return nil, err
+	keys, err := foreignkey.To(ctx, tx, r.def.Name)
+	byTable := map[string]referrer{}
+	for _, k := range keys {
+		counts := withCascades
+		if k.Restricts() {
+			counts = k.IsReadable() // the database still refuses the others
+		}
+		if !counts || r.tagsIn(k.WholeName) != nil { // the links to its tags are a part of a row
+			continue
+		}
+		refers, join := byTable[k.Whole].Refers, k.Join("referrer", r.def.Alias)
+		if !slices.Contains(refers, join) { // each partition can have the same key
+			byTable[k.Whole] = referrer{k.WholeName, k.Whole, append(refers, join)}
+		}
 	}
-	all, err := ReadAll[referrer](ctx, tx, read, r.def.Name, r.def.Alias, withCascades)
-	return slices.DeleteFunc(all, func(by referrer) bool { return r.tagsIn(by.Table) != nil }), err // the links to its tags are a part of a row
+	return slices.SortedFunc(maps.Values(byTable), func(a, b referrer) int {
+		return cmp.Or(cmp.Compare(a.Table, b.Table), cmp.Compare(a.From, b.From))
+	}), err
 }
 
 // usedBy keeps the rows of a query to which a row refers that is not deleted with them.
 func (r *Rows) usedBy(q statement.Query, by referrer, deleted []string) statement.Query {
-	refers := "(" + by.Refers + ")"
+	refers := "(" + strings.Join(by.Refers, " OR ") + ")"
 	if by.Table == r.def.Name && len(deleted) > 0 {
 		refers += " AND " + r.id.sql("referrer") + " NOT IN " + q.BindIDs(r.keyType(), deleted...)
 	}

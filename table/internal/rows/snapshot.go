@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/table/internal/storedfile"
 )
@@ -21,15 +22,21 @@ type storedColumn struct {
 	Default     string `db:"default_value"` // SQL, or ""
 }
 
-func readStoredColumns(ctx context.Context, db statement.Querier, isPostgres bool, table string) ([]storedColumn, error) {
-	read := `SELECT name, hidden <> 0 AS is_generated, dflt_value AS default_value FROM pragma_table_xinfo($1)`
-	if isPostgres {
-		read = `
-			SELECT attname AS name, attgenerated <> '' AS is_generated, pg_get_expr(adbin, adrelid) AS default_value
-			FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
-			WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`
+// These statements return the columns of the table $1.
+const (
+	sqliteColumns   = `SELECT name, hidden <> 0 AS is_generated, dflt_value AS default_value FROM pragma_table_xinfo($1)`
+	postgresColumns = `
+		SELECT attname AS name, attgenerated <> '' AS is_generated, pg_get_expr(adbin, adrelid) AS default_value
+		FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
+		WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`
+)
+
+func readStoredColumns(ctx context.Context, db statement.Querier, table string) ([]storedColumn, error) {
+	dialect, err := sqldialect.Of(ctx, db)
+	if err != nil {
+		return nil, err
 	}
-	return ReadAll[storedColumn](ctx, db, read, table)
+	return ReadAll[storedColumn](ctx, db, dialect.Choose(sqliteColumns, postgresColumns), table)
 }
 
 // snapshot has each column of a row exactly as the database has it, by its name. It is stored with a deleted row.
@@ -88,9 +95,9 @@ func (s snapshot) text(column string) string {
 
 // layout has the columns that a table has now.
 type layout struct {
-	table      string
-	columns    []storedColumn
-	isPostgres bool
+	table   string
+	columns []storedColumn
+	dialect sqldialect.Dialect
 }
 
 // catalog reads what one operation needs of the database's catalog, each part once.
@@ -108,15 +115,15 @@ func (c *catalog) layoutOf(ctx context.Context, table string) (layout, error) {
 	if known, ok := c.layouts[table]; ok {
 		return known, nil
 	}
-	isPostgres, err := statement.IsPostgres(ctx, c.tx)
+	dialect, err := sqldialect.Of(ctx, c.tx)
 	if err != nil {
 		return layout{}, err
 	}
-	columns, err := readStoredColumns(ctx, c.tx, isPostgres, table)
+	columns, err := readStoredColumns(ctx, c.tx, table)
 	if err != nil {
 		return layout{}, err
 	}
-	c.layouts[table] = layout{table, columns, isPostgres}
+	c.layouts[table] = layout{table, columns, dialect}
 	return c.layouts[table], nil
 }
 
@@ -147,7 +154,7 @@ func (c *catalog) readAll(ctx context.Context, table, column, id string) (found 
 	values, targets := make([]any, len(l.columns)), make([]any, len(l.columns))
 	for i, stored := range l.columns {
 		targets[i] = &values[i]
-		if l.isPostgres {
+		if l.dialect == sqldialect.Postgres {
 			selected = append(selected, "CAST("+statement.Quote(stored.Name)+" AS text)")
 		} else { // the driver converts the values of a column whose type is a time, and not those of an expression
 			selected = append(selected, "+"+statement.Quote(stored.Name))
@@ -180,7 +187,7 @@ func (c *catalog) insert(ctx context.Context, table string, row snapshot) error 
 		}
 	}
 	insert := "INSERT INTO " + statement.Quote(l.table) + " (" + strings.Join(names, ", ") + ")"
-	if l.isPostgres {
+	if l.dialect == sqldialect.Postgres {
 		insert += " OVERRIDING SYSTEM VALUE" // of an identity column
 	}
 	var q statement.Query

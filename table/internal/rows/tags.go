@@ -212,15 +212,11 @@ func (r *Rows) insertLinks(ctx context.Context, tx *sql.Tx, f *tagsField, links 
 	if len(links) == 0 {
 		return nil
 	}
-	isPostgres, err := statement.IsPostgres(ctx, tx)
-	if err != nil {
-		return err
-	}
 	names := statement.Quote(f.RowColumn) + ", " + statement.Quote(f.TagColumn)
 	if r.scopeColumn != "" {
 		names += ", " + statement.Quote(r.scopeColumn)
 	}
-	err = statement.WriteLists(ctx, tx, isPostgres, "INSERT INTO "+statement.Quote(f.Name)+" ("+names+") VALUES ", "", links)
+	err := statement.WriteLists(ctx, tx, "INSERT INTO "+statement.Quote(f.Name)+" ("+names+") VALUES ", "", links)
 	if statement.ViolationOf(err).Kind == statement.ForeignKey { // on PostgreSQL, another transaction can delete a tag after checkTags
 		return errNoChoice(r.locale, f.ids.name)
 	}

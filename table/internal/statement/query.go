@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 )
 
 // Query is a SELECT to which methods add conditions. Changing a copy does not change the original.
@@ -108,7 +110,7 @@ var errSurplusMark = errors.New("a value is missing")
 func FirstFault(ctx context.Context, db Querier, faults ...error) error {
 	for _, fault := range faults {
 		if errors.Is(fault, errSurplusMark) {
-			if isPostgres, _ := IsPostgres(ctx, db); isPostgres { // without an answer, the fault is the better error
+			if dialect, _ := sqldialect.Of(ctx, db); dialect == sqldialect.Postgres { // without an answer, the fault is the better error
 				continue
 			}
 		}

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 )
 
 // Querier is a transaction or a pool of connections.
-type Querier interface {
-	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
-}
+type Querier = sqldialect.Querier
 
 // Limit returns the clause that skips offset rows, and ends a query after count more.
 func Limit(count, offset int) string {
@@ -79,16 +79,20 @@ const valuesPerWrite = 2000
 
 // WriteLists inserts rows of the same width with few statements. Their lists of values stand between a start and an end. SQLite compiles
 // a full statement only once, and the driver of PostgreSQL keeps its statements itself.
-func WriteLists(ctx context.Context, tx *sql.Tx, isPostgres bool, start, end string, rows [][]any) (err error) {
+func WriteLists(ctx context.Context, tx *sql.Tx, start, end string, rows [][]any) error {
 	if len(rows) == 0 {
 		return nil
+	}
+	dialect, err := sqldialect.Of(ctx, tx)
+	if err != nil {
+		return err
 	}
 	width := len(rows[0])
 	list := "(?" + strings.Repeat(", ?", width-1) + ")" // the driver of SQLite binds these faster than numbered ones
 	prepared := map[int]*sql.Stmt{}                     // the end of the transaction closes them
 	for some := range slices.Chunk(rows, max(valuesPerWrite/width, 1)) {
 		switch values := slices.Concat(some...); {
-		case isPostgres:
+		case dialect == sqldialect.Postgres:
 			_, err = tx.ExecContext(ctx, start+numberedLists(len(values), width)+end, values...)
 		case prepared[len(some)] == nil:
 			if prepared[len(some)], err = tx.PrepareContext(ctx, start+list+strings.Repeat(", "+list, len(some)-1)+end); err != nil {
@@ -135,27 +139,11 @@ func Try(ctx context.Context, tx *sql.Tx, change func() error) error {
 	return cmp.Or(err, failure)
 }
 
-// IsPostgres asks the database, because a transaction does not show its driver. SQLite has no booleans, and writes TRUE as 1.
-func IsPostgres(ctx context.Context, db Querier) (bool, error) {
-	var truth string
-	err := Each(ctx, db, `SELECT CAST(TRUE AS text)`, nil, func(rows *sql.Rows) error { return rows.Scan(&truth) })
-	return truth == "true", err
-}
-
-// ByDatabase returns the one of two statements that the database understands.
-func ByDatabase(ctx context.Context, db Querier, onSQLite, onPostgres string) (string, error) {
-	isPostgres, err := IsPostgres(ctx, db)
-	if isPostgres {
-		return onPostgres, err
-	}
-	return onSQLite, err
-}
-
 // OnlyOnPostgres runs a statement that takes a lock. On SQLite, a transaction that may write has the lock of the whole database from its
 // start.
 func OnlyOnPostgres(ctx context.Context, tx *sql.Tx, statement string, args ...any) error {
-	isPostgres, err := IsPostgres(ctx, tx)
-	if isPostgres {
+	dialect, err := sqldialect.Of(ctx, tx)
+	if dialect == sqldialect.Postgres {
 		_, err = tx.ExecContext(ctx, statement, args...)
 	}
 	return err

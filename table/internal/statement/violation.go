@@ -10,6 +10,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"modernc.org/sqlite"
 	sqlite3 "modernc.org/sqlite/lib"
+
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 )
 
 // The kinds of constraints, as SQLite calls them.
@@ -27,9 +29,9 @@ var (
 
 // Violation describes a constraint that has refused a statement. It has none of the row's values.
 type Violation struct {
-	Kind       string // "" for any other error
-	Name       string // SQLite gives the columns of most constraints in place of a name, and nothing for a foreign key
-	IsPostgres bool
+	Kind    string // "" for any other error
+	Name    string // SQLite gives the columns of most constraints in place of a name, and nothing for a foreign key
+	Dialect sqldialect.Dialect
 }
 
 // ViolationOf returns the zero Violation for nil, and for an error that is none.
@@ -38,10 +40,10 @@ func ViolationOf(err error) Violation {
 		return Violation{}
 	}
 	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
-		return Violation{postgresKinds[e.Code], cmp.Or(e.ConstraintName, e.ColumnName), true}
+		return Violation{postgresKinds[e.Code], cmp.Or(e.ConstraintName, e.ColumnName), sqldialect.Postgres}
 	}
 	if found := sqliteMessage.FindStringSubmatch(err.Error()); found != nil {
-		return Violation{found[1], found[2], false}
+		return Violation{found[1], found[2], sqldialect.SQLite}
 	}
 	return Violation{}
 }

@@ -149,7 +149,7 @@ func unused(ctx context.Context, db statement.Querier) (statement.Query, error) 
 	holders, err := readHolders(ctx, db)
 	q := statement.Query{Select: "store_key", From: "stored_files"}
 	for _, h := range holders {
-		q.Where("NOT EXISTS (SELECT 1 FROM " + h.tableSQL + " AS holder WHERE holder." + statement.Quote(h.column) + " = stored_files.description)")
+		q.Where("NOT EXISTS (SELECT 1 FROM " + h.Child + " AS holder WHERE holder." + statement.Quote(h.Columns[0].Name) + " = stored_files.description)")
 	}
 	return q, err
 }

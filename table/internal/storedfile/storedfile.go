@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table/internal/foreignkey"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -26,7 +27,10 @@ func Keep(ctx context.Context, tx *sql.Tx, table, column string, file actors.Fil
 	if err != nil {
 		return description, err
 	}
-	if !slices.ContainsFunc(holders, func(h holder) bool { return strings.EqualFold(h.table, table) && strings.EqualFold(h.column, column) }) {
+	isOfColumn := func(k *foreignkey.Key) bool {
+		return strings.EqualFold(k.ChildName, table) && strings.EqualFold(k.Columns[0].Name, column)
+	}
+	if !slices.ContainsFunc(holders, isOfColumn) {
 		return description, fmt.Errorf(`store a file in %s.%s: the column needs "REFERENCES stored_files", or its files would be deleted`, table, column)
 	}
 	document, err := json.Marshal(file)
@@ -58,38 +62,12 @@ func ColumnsByTable(ctx context.Context, db statement.Querier) (map[string][]str
 	holders, err := readHolders(ctx, db)
 	columns := map[string][]string{}
 	for _, h := range holders {
-		columns[h.table] = append(columns[h.table], h.column)
+		columns[h.ChildName] = append(columns[h.ChildName], h.Columns[0].Name)
 	}
 	return columns, err
 }
 
-// holder is a column that refers to stored_files.
-type holder struct {
-	table, tableSQL, column string
-}
-
-// readHolders asks the catalog, which also knows the columns of a newer build, and the tables that have no Def.
-func readHolders(ctx context.Context, db statement.Querier) ([]holder, error) {
-	const onSQLite = `
-		SELECT t.name, format('"%w"', t.name), k."from"
-		FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
-		WHERE t.type = 'table' AND lower(k."table") = 'stored_files'`
-	const onPostgres = `
-		SELECT t.relname, t.oid::regclass::text, a.attname
-		FROM pg_constraint k
-		JOIN pg_class t ON t.oid = k.conrelid
-		JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = k.conkey[1]
-		WHERE k.confrelid = 'stored_files'::regclass AND k.conparentid = 0`
-	read, err := statement.ByDatabase(ctx, db, onSQLite, onPostgres)
-	if err != nil {
-		return nil, err
-	}
-	var holders []holder
-	err = statement.Each(ctx, db, read, nil, func(rows *sql.Rows) error {
-		var h holder
-		err := rows.Scan(&h.table, &h.tableSQL, &h.column)
-		holders = append(holders, h)
-		return err
-	})
-	return holders, err
+// readHolders returns the keys of the columns that have files. Each has one column.
+func readHolders(ctx context.Context, db statement.Querier) ([]*foreignkey.Key, error) {
+	return foreignkey.To(ctx, db, "stored_files")
 }

@@ -143,32 +143,10 @@ func deletedUserEmail() string {
 	return strings.ToLower(rand.Text()) + "@deleted.invalid"
 }
 
-// These statements list the columns whose foreign key would keep a user from being deleted. The names are quoted for SQL.
-const (
-	sqliteUserReferences = `
-		SELECT format('"%w"', t.name) AS table_name, format('"%w"', k."from") AS column_name
-		FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
-		WHERE t.type = 'table' AND lower(k."table") = 'users' AND coalesce(k."to", 'id') = 'id' AND k.on_delete IN ('NO ACTION', 'RESTRICT')`
-	postgresUserReferences = `
-		SELECT k.conrelid::regclass::text AS table_name, quote_ident(c.attname) AS column_name
-		FROM pg_constraint k
-		JOIN pg_attribute c ON c.attrelid = k.conrelid AND k.conkey = ARRAY[c.attnum]
-		JOIN pg_attribute p ON p.attrelid = k.confrelid AND k.confkey = ARRAY[p.attnum]
-		WHERE k.confrelid = 'users'::regclass AND p.attname = 'id' AND k.confdeltype IN ('a', 'r')`
-)
-
 // replaceUserByPlaceholder makes the rows that name a user refer to a new, disabled one. Each deleted user gets a placeholder of their
 // own, because a row can name two of them in its tags. If no row names the user, it stores none.
 func (a *App) replaceUserByPlaceholder(ctx context.Context, tx *sql.Tx, userID string) error {
-	type reference struct {
-		Table  string `db:"table_name"`
-		Column string `db:"column_name"`
-	}
-	list := sqliteUserReferences
-	if isPostgres(a.config.databaseURL) {
-		list = postgresUserReferences
-	}
-	references, err := table.ReadAll[reference](ctx, tx, list)
+	references, err := table.Referrers(ctx, tx, "users")
 	if err != nil {
 		return err
 	}
