@@ -5,51 +5,22 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/lockstep-go/lockstep/table"
 )
 
-// lineBreaks has those of Windows, of old programs and of word processors.
-var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n", "\f", "\n", "\u0085", "\n", "\u2028", "\n", "\u2029", "\n")
+// Line returns the clean form of a text of one line, as a table stores it: with one space between its words, and nothing invisible around it.
+func Line(text string) string { return table.CleanLine(text) }
 
-// Line returns the clean form of a text of one line: it has one space between its words, nothing invisible around it, and é as one
-// character. The joiners inside of emoji and of Persian words stay.
-func Line(text string) string {
-	words := strings.FieldsFunc(strings.Map(dropStray, text), func(r rune) bool {
-		return unicode.IsSpace(r) && r != '\u3000' // Japanese names have this wide space on purpose
-	})
-	return norm.NFC.String(trimEnd(strings.TrimLeftFunc(strings.Join(words, " "), isInvisible)))
-}
+// Lines returns the clean form of a text of several lines, as a table stores it: with no blank lines around it, and \n for each line break.
+func Lines(text string) string { return table.CleanText(text) }
 
-// Lines returns the clean form of a text of several lines: it has no blank lines around it, \n for each line break, and é as one
-// character. Indentation and the spaces inside of it stay.
-func Lines(text string) string {
-	text = trimEnd(strings.Map(dropStray, lineBreaks.Replace(text)))
-	blank := strings.TrimSuffix(text, strings.TrimLeftFunc(text, isInvisible))
-	return norm.NFC.String(text[strings.LastIndex(blank, "\n")+1:])
-}
+// isInvisible reports whether a character shows nothing by itself.
+func isInvisible(r rune) bool { return Line(string(r)) == "" }
 
-// trimEnd removes the invisible characters after a text, except those that choose the picture of its last emoji, as in ❤️ and some flags.
-func trimEnd(text string) string {
-	visible := strings.TrimRightFunc(text, isInvisible)
-	if visible == "" {
-		return ""
-	}
-	return strings.TrimSuffix(text, strings.TrimLeftFunc(text[len(visible):], isEmojiSuffix))
-}
-
-func isEmojiSuffix(r rune) bool {
-	return unicode.Is(unicode.Variation_Selector, r) || r >= '\U000E0020' && r <= '\U000E007F'
-}
-
-func isInvisible(r rune) bool {
-	const blankBraille = '\u2800'
-	return r == blankBraille ||
-		unicode.In(r, unicode.White_Space, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point)
-}
-
-// dropStray removes what comes along when text is copied, and is no part of any spelling: control characters, the soft hyphen, the
-// zero-width space, the word joiner and the byte order mark.
+// dropStray removes a character that Line removes even within a word, such as the soft hyphen.
 func dropStray(r rune) rune {
-	if unicode.IsControl(r) && !unicode.IsSpace(r) || strings.ContainsRune("\u00AD\u200B\u2060\uFEFF", r) {
+	if Line("-"+string(r)+"-") == "--" {
 		return -1
 	}
 	return r
