@@ -204,7 +204,6 @@ const (
 //	<input type="file" { views.Field(ctx, "scan", row.Scan)... }/>
 //	<input type="checkbox" value={ row.Scan.Digest } { views.Field(ctx, "scan_edit.remove", "")... }/>
 type FileEdit struct {
-	Seen   string `json:"seen"`   // is ignored; a page of release 0.6 sends it, and would be refused without this field
 	Remove string `json:"remove"` // the Digest of the stored file, if the user wants to remove it
 }
 

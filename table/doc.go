@@ -1,6 +1,9 @@
 // Package table reads and writes the rows of a table as structs, and has what a list of them needs: live queries, pages, a search,
-// filters, the choices of a reference, tags, totals, files, an export and an import. It works on SQLite and on PostgreSQL. "lockstep generate"
-// writes code that uses it, and you can write the same code yourself. Routes, pages, forms and rules remain your own.
+// filters, the choices of a reference, tags, totals, files, an export and an import. The everyday names are [New] with a [Scope] and a
+// [Def], [Table.For] and its [Rows], [NewList], [NewOne], [NewChoices], [Table.OnWrite] and [NewImport].
+//
+// It works on SQLite and on PostgreSQL. "lockstep generate" writes code that uses it, and you can write the same code yourself. Routes,
+// pages, forms and rules remain your own.
 //
 // A table has the columns id and created, and usually one that says to whom a row belongs:
 //

@@ -29,7 +29,6 @@ func TestImportThatRelease06HasBegunContinues(t *testing.T) {
 		must(t, s.perform("csv_import", csvimport.Step{ImportID: "OLD", Number: 4}, 1))
 		want(t, "status", s.ada.Load(address).Text("#import-status"), "Imported 3 rows")
 		want(t, "the other rows", fmt.Sprint(s.count("samples"), s.count(stored)), "2 2")
-		want(t, "0.6 no longer finds it", s.count(`csv_imports WHERE document LIKE '%"resource":""%'`), 1)
 
 		for _, button := range []string{"#import-confirm", "#import-again"} {
 			s.addEarlierImport("checked", 0)

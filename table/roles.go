@@ -2,7 +2,6 @@ package table
 
 import (
 	"context"
-	"fmt"
 	"net/http"
 	"slices"
 
@@ -27,8 +26,8 @@ type untypedRoles struct {
 //
 // [Table.For] calls it within the transaction of a form. So for a request, let it return a role that a middleware has read.
 //
-// A reference can lead to a table that has the scope's column and no Def, such as one of older code. Only the default readers see its
-// rows then. If there are none, each role does.
+// A reference can lead to a table that has the scope's column and no Def. Only the default readers see its rows then. If there are
+// none, each role does.
 //
 //go:noinline
 func NewRoles[S ~string](of func(ctx context.Context, scope S) (role string, err error), defaultReaders ...string) *Roles[S] {
@@ -50,23 +49,6 @@ func (r *untypedRoles) allow(ctx context.Context, scope string, roles []string) 
 		return err
 	}
 	return actors.AllowIf(role != "" && slices.Contains(roles, role))
-}
-
-// AddOlderReader notes that code with a name shows all rows of a table to the default readers, as a resource of release 0.6 does that
-// refers to it. If a Def hides any of those rows from one of them, that would not hold there. So the program then stops at its start.
-func (r *Roles[S]) AddOlderReader(name, table string) {
-	(*untypedRoles)(r).addOlderReader(name, table)
-}
-
-func (r *untypedRoles) addOlderReader(name, table string) {
-	r.rules.Watch(func() {
-		for _, role := range r.defaultReaders {
-			if r.rules.SightOf(visibility.Viewer{Role: role}).Narrows(table) {
-				panic(fmt.Sprintf("table %s: the role %s does not see all of its rows, but %s would show it all of them: "+
-					"move that code to package table, or let the role see them", table, role, name))
-			}
-		}
-	})
 }
 
 // knownRole is in the context of a rule. It holds only while that context has the same user.

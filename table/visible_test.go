@@ -188,20 +188,6 @@ func TestOnlyDefaultReadersSeeATableWithoutADef(t *testing.T) {
 	})
 }
 
-func TestConditionThatOlderCodeWouldIgnoreStopsTheProgram(t *testing.T) {
-	t.Parallel()
-	scope := defineShop(database{}, nil).perTeam
-	scope.Roles = table.NewRoles(func(context.Context, teamID) (string, error) { return "", nil }, "boss", "clerk")
-	define := func(name, role string) {
-		scope.Roles.AddOlderReader("invoices", name)
-		table.New[category](scope, table.Def{Name: name, Alias: "t", Readers: []string{"boss", "clerk", role}, Visible: table.Visible{role: "t.name = ''"}})
-	}
-	define("orders", "technician")
-	wantPanic(t, "the role clerk does not see all of its rows, but invoices would", func() { define("sites", "clerk") })
-	scope.Roles.AddOlderReader("invoices", "wages")
-	wantPanic(t, "the role clerk", func() { table.New[category](scope, table.Def{Name: "wages", Alias: "t", Readers: []string{"boss"}}) })
-}
-
 func TestRowsWithoutAKnownRoleReturnTheError(t *testing.T) {
 	withShop(t, func(t *testing.T, s shop) {
 		s.addCategories()

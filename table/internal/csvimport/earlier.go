@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
-// earlierJob is the job of 0.6. Today's has another name, so that 0.6 leaves it to this build during a deploy.
+// earlierJob is the name under which 0.6 has stored the job of an import.
 const earlierJob = "csv_import"
 
 // earlierFile has the fields of a document that only 0.6 has written.

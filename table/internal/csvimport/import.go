@@ -255,7 +255,7 @@ func insert(ctx context.Context, tx *sql.Tx, imp Import) error {
 	return update(ctx, tx, imp)
 }
 
-// update leaves the list out of the document. During a deploy, 0.6 then does not find the import, whose answers it would drop.
+// update leaves the list out of the document. A document with the list is one of 0.6, which readWhere upgrades.
 func update(ctx context.Context, tx *sql.Tx, imp Import) error {
 	imp.Resource = ""
 	document, err := json.Marshal(imp)
