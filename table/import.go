@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -58,7 +58,7 @@ func MayUndo[S ~string](may func(ctx context.Context, scope S) error) ImportRigh
 	return ImportRight[S]{csvimport.MayUndo, ruleWithoutType(may)}
 }
 
-func newImport(name, label string, t *untypedTable, may scopeRule, decode rows.Decode) Import {
+func newImport(name, label string, t *untypedTable, may scopeRule, decode importer.Decode) Import {
 	if may == nil {
 		panic(fmt.Sprintf("table: the import %s needs a function that decides who may import", name))
 	}
@@ -67,9 +67,11 @@ func newImport(name, label string, t *untypedTable, may scopeRule, decode rows.D
 	query.Key("csv_imports", "user_id").Key("csv_import_parts", "import_id").Key("csv_import_pieces", "import_id").Key("csv_import_problems", "import_id")
 	return listImport{importpage.NewList(importpage.List{
 		Name: name, Label: label, Query: query, May: may, ScopeOf: t.scopeOf,
-		Rights:     map[csvimport.Right]func(context.Context, string) error{},
-		Rows:       func(scope string) *rows.Importer { return t.In(scope).Importer(decode) },
-		RowsOfUser: func(ctx context.Context, scope string) *rows.Importer { return t.ofUser(ctx, scope).Importer(decode) },
+		Rights: map[csvimport.Right]func(context.Context, string) error{},
+		Rows:   func(scope string) *importer.Importer { return importer.New(t.In(scope), decode) },
+		RowsOfUser: func(ctx context.Context, scope string) *importer.Importer {
+			return importer.New(t.ofUser(ctx, scope), decode)
+		},
 	})}
 }
 
@@ -114,7 +116,7 @@ func (e *Engine) MountImport(router Router, live *web.Live, path string, imp Imp
 }
 
 // Rows implements csvimport.Host. It asks the list's rule about the import's user, as that user is now.
-func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *rows.Importer, error) {
+func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *importer.Importer, error) {
 	list := h.cfg.importNamed(ref.Resource)
 	if list == nil {
 		return nil, nil, csvimport.ErrUnknownResource

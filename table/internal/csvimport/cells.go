@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/tidy"
 )
 
@@ -41,8 +41,8 @@ func (imp Import) cellOf(row csvfile.Row, field string) string {
 // reader turns the cells of a file into the entries of a form, with the user's answers.
 type reader struct {
 	imp    Import
-	into   *rows.Importer
-	fields []rows.ImportField
+	into   *importer.Importer
+	fields []importer.Field
 	months []string // of the locale
 
 	styles     map[string]style // by the name of each field that has a column
@@ -61,7 +61,7 @@ type style struct {
 	words       []string // that stand for no value
 }
 
-func newReader(imp Import, into *rows.Importer) reader {
+func newReader(imp Import, into *importer.Importer) reader {
 	r := reader{imp: imp, into: into, fields: imp.withKeys(into.Fields()), months: into.Locale.MonthNames(), styles: map[string]style{}}
 	for i, name := range imp.Fields {
 		if f, ok := findField(r.fields, name); ok {
@@ -80,7 +80,7 @@ func (r reader) say(text string, values ...string) string {
 }
 
 // textOf returns what a user would enter into the form for a field's cell. For a reference, that is the label.
-func (r reader) textOf(row csvfile.Row, f rows.ImportField) string {
+func (r reader) textOf(row csvfile.Row, f importer.Field) string {
 	cell, s := unwrap(r.into.Dialect, r.imp.cellOf(row, f.Name)), r.styles[f.Name]
 	switch {
 	case csvfile.IsBlank(cell):

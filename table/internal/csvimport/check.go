@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -157,8 +158,8 @@ func (r run) count(b *batch, f finding) verdict {
 	return f.verdict
 }
 
-func (r run) uniqueValues(ctx context.Context, findings []finding) ([]rows.UniqueValue, error) {
-	decoded := make([]rows.ImportedRow, len(findings))
+func (r run) uniqueValues(ctx context.Context, findings []finding) ([]importer.UniqueValue, error) {
+	decoded := make([]importer.ImportedRow, len(findings))
 	for i, f := range findings {
 		decoded[i] = f.ImportedRow
 	}
@@ -174,7 +175,7 @@ func (r run) checkUniqueValues(ctx context.Context, findings []finding) (claimed
 		return nil, err
 	}
 	var digests []digest
-	byRow := make([][]rows.UniqueValue, len(findings))
+	byRow := make([][]importer.UniqueValue, len(findings))
 	for _, v := range values {
 		if f := findings[v.Row]; f.Action != Pass || f.ID != "" && v.IsKey && v.Field == r.keyField {
 			digests, byRow[v.Row] = append(digests, digestOf("unique", v.Entry)), append(byRow[v.Row], v)

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 // Values of the controls of a column. They are stored.
@@ -42,7 +42,7 @@ func columnControl(index int, name string) string {
 	return fmt.Sprintf("columns.%d.%s", index, name)
 }
 
-func (r reader) columnControls(index int, f rows.ImportField) (c columnControls) {
+func (r reader) columnControls(index int, f importer.Field) (c columnControls) {
 	column := r.imp.Columns[index]
 	switch c.placeholders = column.Nulls; f.Kind {
 	case locale.Number:
@@ -67,7 +67,7 @@ func firstYearOf(years Control) int {
 	return whole(years.Value)
 }
 
-func (r reader) styleOf(index int, f rows.ImportField) style {
+func (r reader) styleOf(index int, f importer.Field) style {
 	c := r.columnControls(index, f)
 	s := style{notation: Notation(c.numbers.Value + c.dates.Value), firstYear: firstYearOf(c.years), zone: c.zone.Value, shift: whole(c.unit.Value)}
 	s.hasUnit = c.unit.Name != ""
@@ -123,7 +123,7 @@ func (r reader) hasNumbersOfExport() bool {
 }
 
 // unitControl is for a head that is not the name of its field, and for percentages. It asks if the column may have another unit than the field.
-func (r reader) unitControl(index int, f rows.ImportField) Control {
+func (r reader) unitControl(index int, f importer.Field) Control {
 	column := r.imp.Columns[index]
 	unit, c := unitIn(column.Head, f), r.about(index, "unit", textUnit, textAskPercent, column.Numbers.Percent)
 	hasPercent := column.Numbers.Percent != "" && !r.into.CanRead(f.Name, column.Numbers.Percent)
@@ -149,7 +149,7 @@ func (r reader) unitControl(index int, f rows.ImportField) Control {
 }
 
 // unitIn returns what a head has besides the name of a field: a remark in brackets, a sign, or further words.
-func unitIn(head string, f rows.ImportField) string {
+func unitIn(head string, f importer.Field) string {
 	if isNamed(f, head, caseless) {
 		return ""
 	}
@@ -203,7 +203,7 @@ func (r reader) yearsControl(index int) Control {
 }
 
 // zoneControl is for times with an offset in a field without a zone. Days at midnight are meant as they are written.
-func (r reader) zoneControl(index int, f rows.ImportField) Control {
+func (r reader) zoneControl(index int, f importer.Field) Control {
 	clues := r.imp.Columns[index].Dates
 	if clues.Zoned == "" || f.ReadsZone {
 		return Control{}
@@ -219,7 +219,7 @@ func (r reader) zoneControl(index int, f rows.ImportField) Control {
 }
 
 // wordsControl is for cells such as NULL or n/a. In a required field they are errors without a question, apart from a dash for zero.
-func (r reader) wordsControl(index int, f rows.ImportField, words []string) Control {
+func (r reader) wordsControl(index int, f importer.Field, words []string) Control {
 	isNumber := f.Kind == locale.Number && !f.IsReference
 	if len(words) == 0 || f.IsRequired && !isNumber {
 		return Control{}
@@ -241,7 +241,7 @@ func (r reader) wordsControl(index int, f rows.ImportField, words []string) Cont
 }
 
 // Remark returns what the user should know about the column at an index and no control says: why it is left out, or how it is read.
-func (imp Import) Remark(index int, into *rows.Importer, fields []rows.ImportField) string {
+func (imp Import) Remark(index int, into *importer.Importer, fields []importer.Field) string {
 	column, l := imp.Columns[index], into.Locale
 	isSame := func(name string) bool { return caseless(name) == caseless(column.Head) }
 	f, isMatched := findField(imp.withKeys(fields), imp.Fields[index])
@@ -258,7 +258,7 @@ func (imp Import) Remark(index int, into *rows.Importer, fields []rows.ImportFie
 		return ""
 	case len(slices.DeleteFunc(slices.Clone(imp.Columns), func(c Column) bool { return !isSame(c.Head) })) > 1:
 		return l.Say(textSameHead)
-	case slices.ContainsFunc(into.Exported(), isSame) && !slices.ContainsFunc(fields, func(f rows.ImportField) bool { return isSame(f.Label) }):
+	case slices.ContainsFunc(into.Exported(), isSame) && !slices.ContainsFunc(fields, func(f importer.Field) bool { return isSame(f.Label) }):
 		return l.Say(textOnlyExported)
 	}
 	return ""

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/tidy"
 )
 
@@ -100,12 +100,12 @@ func cutAfter(text string, length int) string {
 
 // heads are the names that the columns of a file can have for a table.
 type heads struct {
-	fields   []rows.ImportField
+	fields   []importer.Field
 	exported []string
 	known    map[string]bool // all names in all spellings
 }
 
-func headsOf(into *rows.Importer) heads {
+func headsOf(into *importer.Importer) heads {
 	h := heads{fields: into.Fields(), exported: into.Exported(), known: map[string]bool{}}
 	names := slices.Clone(h.exported)
 	for _, f := range h.fields {
@@ -136,7 +136,7 @@ func (h heads) isExported(head string, spell func(string) string) bool {
 }
 
 // namesOf returns the names of a field: its label, and those that count only for a head which is no field's label.
-func namesOf(f rows.ImportField) [2][]string {
+func namesOf(f importer.Field) [2][]string {
 	return [2][]string{{f.Label}, {f.EnglishLabel, f.Name, f.Column}}
 }
 
@@ -145,7 +145,7 @@ func isAmong(names []string, head string, spell func(string) string) bool {
 	return head != "" && slices.ContainsFunc(names, func(name string) bool { return spell(name) == head })
 }
 
-func isNamed(f rows.ImportField, head string, spell func(string) string) bool {
+func isNamed(f importer.Field, head string, spell func(string) string) bool {
 	names := namesOf(f)
 	return isAmong(names[0], head, spell) || isAmong(names[1], head, spell)
 }
@@ -158,7 +158,7 @@ func (h heads) match(columns []Column) []string {
 	open := slices.Clone(h.fields)
 	for _, spell := range spellings {
 		for rank := range 2 {
-			open = slices.DeleteFunc(open, func(f rows.ImportField) bool {
+			open = slices.DeleteFunc(open, func(f importer.Field) bool {
 				var fitting []int
 				for i, column := range columns {
 					if !isSettled[i] && isAmong(namesOf(f)[rank], column.Head, spell) {
@@ -198,7 +198,7 @@ func (h heads) rematch(columns, before []Column, chosen []string) []string {
 }
 
 // withKeys marks the references whose column has a head like boss_id, and not the label Boss. Its cells are keys.
-func (imp Import) withKeys(fields []rows.ImportField) []rows.ImportField {
+func (imp Import) withKeys(fields []importer.Field) []importer.Field {
 	fields = slices.Clone(fields)
 	for i, f := range fields {
 		if column := slices.Index(imp.Fields, f.Name); f.IsReference && column >= 0 {

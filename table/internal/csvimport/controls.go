@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // The names of the controls for the whole file. They and the values below are stored.
@@ -100,7 +100,7 @@ func withoutUnneeded(controls ...Control) []Control {
 }
 
 // Controls returns what the page of a waiting import offers. It leaves out what depends on an encoding or a head that is not known yet.
-func (imp Import) Controls(into *rows.Importer) (c Controls) {
+func (imp Import) Controls(into *importer.Importer) (c Controls) {
 	r := newReader(imp, into)
 	if imp.Earlier == nil {
 		encoding, head := r.encodingControl(), r.headControl()

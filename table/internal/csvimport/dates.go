@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -123,7 +123,7 @@ func (s style) isoDate(year string, month, day int) string {
 }
 
 // timeForForm gives a result of dateForForm the parts that a field holds: no zone, no time, or midnight in place of none.
-func timeForForm(text string, f rows.ImportField, s style) string {
+func timeForForm(text string, f importer.Field, s style) string {
 	if !strings.Contains(text, ":") {
 		if f.NeedsTime && beginsWithYear(text) && !strings.Contains(text, " ") {
 			return text + " 00:00"

@@ -9,13 +9,14 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 const problemsPerRead = 1000
 
 // WriteProblems writes all problems of an import like an export.
-func (e *Engine) WriteProblems(ctx context.Context, w io.Writer, into *rows.Importer, imp Import) error {
+func (e *Engine) WriteProblems(ctx context.Context, w io.Writer, into *importer.Importer, imp Import) error {
 	text := headOfDownload(into, ProblemHeads)
 	for last := (Problem{}); ; text = text[:0] {
 		const after = selectProblems + `AND (line, number) > ($2, $3) ORDER BY line, number LIMIT $4`
@@ -33,17 +34,17 @@ func (e *Engine) WriteProblems(ctx context.Context, w io.Writer, into *rows.Impo
 }
 
 // WriteChanges writes the stored values that an import replaces.
-func (e *Engine) WriteChanges(ctx context.Context, w io.Writer, into *rows.Importer, imp Import) error {
+func (e *Engine) WriteChanges(ctx context.Context, w io.Writer, into *importer.Importer, imp Import) error {
 	return e.writeList(ctx, w, imp, changeList, headOfDownload(into, ChangeHeads), appendNumbered(into))
 }
 
 // WriteKept writes the rows that an undo has kept.
-func (e *Engine) WriteKept(ctx context.Context, w io.Writer, into *rows.Importer, imp Import) error {
+func (e *Engine) WriteKept(ctx context.Context, w io.Writer, into *importer.Importer, imp Import) error {
 	return e.writeList(ctx, w, imp, keptList, headOfDownload(into, KeptHeads), appendNumbered(into))
 }
 
 // WriteSkipped writes the skipped rows as the user's file has them, in UTF-8. A column without a head gets the label of its field.
-func (e *Engine) WriteSkipped(ctx context.Context, w io.Writer, into *rows.Importer, imp Import) error {
+func (e *Engine) WriteSkipped(ctx context.Context, w io.Writer, into *importer.Importer, imp Import) error {
 	fields, heads := into.Fields(), make([]string, len(imp.Columns))
 	for i, column := range imp.Columns {
 		f, _ := findField(fields, imp.Fields[i])
@@ -71,7 +72,7 @@ func (e *Engine) writeList(ctx context.Context, w io.Writer, imp Import, k kind,
 	})
 }
 
-func appendNumbered(into *rows.Importer) func([]byte, csvfile.Row) []byte {
+func appendNumbered(into *importer.Importer) func([]byte, csvfile.Row) []byte {
 	return func(text []byte, row csvfile.Row) []byte {
 		values := []any{row.Number}
 		for _, cell := range row.Cells {
@@ -81,7 +82,7 @@ func appendNumbered(into *rows.Importer) func([]byte, csvfile.Row) []byte {
 	}
 }
 
-func headOfDownload(into *rows.Importer, texts []string) []byte {
+func headOfDownload(into *importer.Importer, texts []string) []byte {
 	cells := make([]any, len(texts))
 	for i, text := range texts {
 		cells[i] = into.Locale.Say(text)

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 
 	"github.com/lockstep-go/lockstep/internal/sqldialect"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 const (
@@ -42,7 +42,7 @@ type Host interface {
 	Client() actors.Client
 	// Rows returns the table of an import, and the context of its user, in which its rows are stored. The error is
 	// actors.ErrUnauthorized if that user no longer has the right.
-	Rows(ctx context.Context, ref Ref) (context.Context, *rows.Importer, error)
+	Rows(ctx context.Context, ref Ref) (context.Context, *importer.Importer, error)
 	// Allows reports whether the context's user has a further right to the list of an import.
 	Allows(ctx context.Context, ref Ref, right Right) (bool, error)
 }

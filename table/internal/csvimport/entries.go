@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 // shortenedNumber matches what a spreadsheet saves of a long number: 4.91712E+12. An export has an apostrophe before such a text.
@@ -21,7 +21,7 @@ var shortenedNumber = regexp.MustCompile(`^\s*[-+]?\d(?:[.,]\d+)?E\+\d{2,}\s*$`)
 // entry is a row of the file with what it means.
 type entry struct {
 	csvfile.Row
-	rows.ImportedRow
+	importer.ImportedRow
 	links  []link
 	shared map[string]digest // the useOf each field with a wrong label that other rows have too
 }
@@ -129,7 +129,7 @@ func (l Layout) isShort(row csvfile.Row) bool {
 }
 
 // resolve returns the id of the stored row with a label, or else why there is none. For another row of the file, it adds a link.
-func (e *entry) resolve(l *locale.Locale, f rows.ImportField, title, preset string, labels targets) (id, refusal string) {
+func (e *entry) resolve(l *locale.Locale, f importer.Field, title, preset string, labels targets) (id, refusal string) {
 	if title == "" {
 		return preset, ""
 	}

@@ -10,6 +10,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
@@ -62,7 +63,7 @@ func (e *Engine) recentImports(ctx context.Context, ref Ref) ([]recentImport, er
 	return rows.ReadAll[recentImport](ctx, e.db, read, ref.Resource, ref.Scope)
 }
 
-func (e *Engine) mayHaveEqualRows(ctx context.Context, into *rows.Importer, ref Ref) (bool, error) {
+func (e *Engine) mayHaveEqualRows(ctx context.Context, into *importer.Importer, ref Ref) (bool, error) {
 	if hasStored, err := into.HasStored(ctx, e.db); hasStored || err != nil {
 		return hasStored, err
 	}
@@ -153,7 +154,7 @@ func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, erro
 	matchCells := func(id string) bool {
 		return m.add(byValues, madeOf[id].cells, "") || m.add(byCells, madeOf[id].cells, id)
 	}
-	err = r.into.EachStored(ctx, r.db, func(id string, stored rows.ImportedRow) {
+	err = r.into.EachStored(ctx, r.db, func(id string, stored importer.ImportedRow) {
 		if !matchCells(id) {
 			m.add(byValues, r.into.ContentOf(stored, fields), "")
 		}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/tidy"
 )
@@ -55,13 +56,13 @@ func (r run) prepareLabels(ctx context.Context) error {
 }
 
 // references returns those that have a column.
-func (r run) references() []rows.ImportField {
-	return slices.DeleteFunc(slices.Clone(r.fields), func(f rows.ImportField) bool {
+func (r run) references() []importer.Field {
+	return slices.DeleteFunc(slices.Clone(r.fields), func(f importer.Field) bool {
 		return !f.IsReference || !slices.Contains(r.imp.Fields, f.Name)
 	})
 }
 
-func (r run) readChoices(ctx context.Context, references []rows.ImportField) (targets, error) {
+func (r run) readChoices(ctx context.Context, references []importer.Field) (targets, error) {
 	tx, err := r.db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 	if err != nil {
 		return nil, err
@@ -92,8 +93,8 @@ func useOf(field, title string) digest {
 }
 
 // saveUsedLabels stores those of the offered labels that the file has. If rows can refer to rows of the file, it also stores their titles.
-func (r run) saveUsedLabels(ctx context.Context, references []rows.ImportField, offered targets) error {
-	refersToFile := slices.ContainsFunc(references, func(f rows.ImportField) bool { return f.RefersToOwnTable })
+func (r run) saveUsedLabels(ctx context.Context, references []importer.Field, offered targets) error {
+	refersToFile := slices.ContainsFunc(references, func(f importer.Field) bool { return f.RefersToOwnTable })
 	unsaved, isSaved, unknown := targets{}, map[digest]bool{}, map[digest]int{}
 	save := func(least int) error {
 		if len(unsaved) < least {
@@ -160,7 +161,7 @@ func (r run) readLabels(ctx context.Context, some []csvfile.Row) (targets, error
 }
 
 // labelIn returns a field's cell as a combobox would show it, or "" if it is empty.
-func (r reader) labelIn(row csvfile.Row, f rows.ImportField) string {
+func (r reader) labelIn(row csvfile.Row, f importer.Field) string {
 	if text := r.textOf(row, f); text != "" {
 		return r.into.Title(f, text)
 	}
@@ -169,8 +170,8 @@ func (r reader) labelIn(row csvfile.Row, f rows.ImportField) string {
 
 // titleOf returns the label that a row of the file will have, or "".
 func (r run) titleOf(row csvfile.Row) string {
-	parts := slices.DeleteFunc(slices.Clone(r.fields), func(f rows.ImportField) bool { return f.TitlePart == 0 })
-	slices.SortFunc(parts, func(a, b rows.ImportField) int { return a.TitlePart - b.TitlePart })
+	parts := slices.DeleteFunc(slices.Clone(r.fields), func(f importer.Field) bool { return f.TitlePart == 0 })
+	slices.SortFunc(parts, func(a, b importer.Field) int { return a.TitlePart - b.TitlePart })
 	var title string
 	for _, f := range parts {
 		title = tidy.Words(title + " " + r.labelIn(row, f))

@@ -6,7 +6,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // linkPiece gives the next rows their references to other rows of the file, all of which are stored or skipped by now.
@@ -49,7 +49,7 @@ func (r run) linkEntry(ctx context.Context, b *batch, e entry, v verdict, id str
 	if err != nil {
 		return err
 	}
-	linked := written{Row: e.Number, Written: rows.Written{ID: id}, Replaces: versions[id]}
+	linked := written{Row: e.Number, Written: importer.Written{ID: id}, Replaces: versions[id]}
 	var problems []actors.Problem
 	for _, l := range e.links {
 		reason := r.say(textWasSkipped, "{line}", l.target)

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 var (
@@ -57,7 +57,7 @@ func (c Clues) ofNumbers() (n Notation, isProven bool) {
 }
 
 // numberForForm rewrites a number from the style of its column into what a field's form reads.
-func (r reader) numberForForm(cell string, f rows.ImportField, s style) string {
+func (r reader) numberForForm(cell string, f importer.Field, s style) string {
 	if strings.HasSuffix(cell, "-") {
 		cell = minusLast.ReplaceAllString(cell, "-$1")
 	}
@@ -137,7 +137,7 @@ func shifted(number string, places int) (digits, decimals string) {
 }
 
 // decimalMarkOf returns the mark with which a form reads three decimals into a field.
-func decimalMarkOf(f rows.ImportField, l *locale.Locale) byte {
+func decimalMarkOf(f importer.Field, l *locale.Locale) byte {
 	if f.ReadsPoint {
 		return '.'
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // prepare forgets an earlier check, and does the work of a check that needs the whole file. A repeat starts again.
@@ -25,7 +25,7 @@ func (r run) prepare(ctx context.Context) (err error) {
 	return r.moveTo(ctx, r.imp.in(Checking))
 }
 
-func (e *Engine) readTarget(ctx context.Context, into *rows.Importer, ref Ref) (t Target, err error) {
+func (e *Engine) readTarget(ctx context.Context, into *importer.Importer, ref Ref) (t Target, err error) {
 	if t.HasStored, err = e.mayHaveEqualRows(ctx, into, ref); err != nil {
 		return t, err
 	}

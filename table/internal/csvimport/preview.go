@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // The number of rows that a preview has from each end of the table.
@@ -73,9 +73,9 @@ type PreviewValue struct {
 }
 
 // Preview decodes the samples of a view. It takes each label of a reference for right, and leaves that to their actions.
-func (v View) Preview(into *rows.Importer) (p Preview) {
+func (v View) Preview(into *importer.Importer) (p Preview) {
 	r := newReader(v.Import, into)
-	fields := slices.DeleteFunc(slices.Clone(r.fields), func(f rows.ImportField) bool { return !slices.Contains(r.filled(), f.Name) })
+	fields := slices.DeleteFunc(slices.Clone(r.fields), func(f importer.Field) bool { return !slices.Contains(r.filled(), f.Name) })
 	for _, f := range fields {
 		p.Labels = append(p.Labels, f.Label)
 	}
@@ -95,7 +95,7 @@ func (v View) Preview(into *rows.Importer) (p Preview) {
 }
 
 // display returns the value that an entry has for a field, as pages show it.
-func (r reader) display(e entry, f rows.ImportField) string {
+func (r reader) display(e entry, f importer.Field) string {
 	if !f.IsReference {
 		return r.into.Display(e.ImportedRow, f.Name)
 	}
@@ -112,7 +112,7 @@ func (imp Import) LeftOut() []csvfile.Line {
 }
 
 // Omissions returns what the answers leave out of the file, in sentences.
-func (imp Import) Omissions(into *rows.Importer) (sentences []string) {
+func (imp Import) Omissions(into *importer.Importer) (sentences []string) {
 	l := into.Locale
 	if imp.Format.Titles > 0 {
 		sentences = append(sentences, l.Say(textAboveLeftOut, "{line}", strconv.Itoa(imp.Format.HeadRow)))

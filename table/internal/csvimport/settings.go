@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -26,15 +26,15 @@ func (s Settings) changesRows(other Settings) bool {
 	})
 }
 
-func findField(fields []rows.ImportField, name string) (rows.ImportField, bool) {
-	if i := slices.IndexFunc(fields, func(f rows.ImportField) bool { return f.Name == name }); i >= 0 {
+func findField(fields []importer.Field, name string) (importer.Field, bool) {
+	if i := slices.IndexFunc(fields, func(f importer.Field) bool { return f.Name == name }); i >= 0 {
 		return fields[i], true
 	}
-	return rows.ImportField{}, false
+	return importer.Field{}, false
 }
 
 // Lacks returns what the user has to do before the file can be checked, in sentences, apart from answering the questions of its controls.
-func (imp Import) Lacks(into *rows.Importer, controls Controls) []string {
+func (imp Import) Lacks(into *importer.Importer, controls Controls) []string {
 	if imp.Refusal != "" {
 		return []string{imp.Refusal}
 	}
@@ -58,7 +58,7 @@ func (imp Import) Lacks(into *rows.Importer, controls Controls) []string {
 }
 
 // unanswered returns the questions and the lacks of an import.
-func (imp Import) unanswered(into *rows.Importer) []string {
+func (imp Import) unanswered(into *importer.Importer) []string {
 	controls := imp.Controls(into)
 	open := imp.Lacks(into, controls)
 	for _, c := range controls.All() {
@@ -69,7 +69,7 @@ func (imp Import) unanswered(into *rows.Importer) []string {
 	return open
 }
 
-func (imp Import) firstState(into *rows.Importer) State {
+func (imp Import) firstState(into *importer.Importer) State {
 	if len(imp.unanswered(into)) > 0 {
 		return Asking
 	}
@@ -118,7 +118,7 @@ func (d Decision) values() map[string]string {
 
 // Decide cancels an import, starts it, checks it again or takes it back, in the transaction of a form whose rule has allowed that. It starts
 // an import only with the settings of the check that the user has seen.
-func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, ref Ref, d Decision) error {
+func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *importer.Importer, ref Ref, d Decision) error {
 	imp, err := lock(ctx, tx, ref)
 	isUndone := imp.State == Undoing || imp.State == Undone
 	switch {
@@ -160,7 +160,7 @@ func (e *Engine) Decide(ctx context.Context, tx *sql.Tx, into *rows.Importer, re
 }
 
 // start refuses while another import stores rows in the list, because those that are still to come would not be found equal.
-func (e *Engine) start(ctx context.Context, tx *sql.Tx, into *rows.Importer, imp Import) error {
+func (e *Engine) start(ctx context.Context, tx *sql.Tx, into *importer.Importer, imp Import) error {
 	const find = `SELECT EXISTS (SELECT 1 FROM csv_imports WHERE resource = $1 AND scope = $2 AND state = 'storing')`
 	var isBeingStored bool
 	if err := tx.QueryRowContext(ctx, find, imp.Resource, imp.Scope).Scan(&isBeingStored); err != nil {
@@ -183,7 +183,7 @@ func lock(ctx context.Context, tx *sql.Tx, ref Ref) (Import, error) {
 	return Find(ctx, tx, ref)
 }
 
-func (d Decision) settings(imp Import, into *rows.Importer) (Settings, error) {
+func (d Decision) settings(imp Import, into *importer.Importer) (Settings, error) {
 	controls, values := imp.Controls(into), d.values()
 	settings := Settings{Fields: imp.Fields, Answers: map[string]string{}}
 	maps.Copy(settings.Answers, imp.Answers)

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // cellsPerGroup limits the rows that are added together. A batch can end only between two groups.
@@ -111,7 +111,7 @@ func (s *storer) addGroup(ctx context.Context, b *batch, rest []csvfile.Row) (pa
 	}
 	const leastCells = 6 // a row has a cost of its own
 	var numbers []int
-	var group []rows.ImportedRow
+	var group []importer.ImportedRow
 	for ; passed < len(rest) && len(group)*max(len(s.fields), leastCells) < cellsPerGroup; passed++ {
 		e, isStored := s.entries[rest[passed].Number]
 		if isStored && (s.verdicts[e.Number].Action == Update || len(e.Problems) > 0) {
@@ -138,7 +138,7 @@ func (s *storer) addGroup(ctx context.Context, b *batch, rest []csvfile.Row) (pa
 func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error) {
 	e, isStored := s.entries[number]
 	v := s.verdicts[number]
-	var before rows.Values
+	var before importer.Values
 	var refused []actors.Problem
 	switch {
 	case !isStored:
@@ -163,8 +163,8 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 }
 
 // noteStored gets the earlier values of an updated row, and nil for an added one.
-func (s *storer) noteStored(b *batch, number int, id string, before rows.Values) {
-	w := written{Row: number, Written: rows.Written{ID: id, Before: before}}
+func (s *storer) noteStored(b *batch, number int, id string, before importer.Values) {
+	w := written{Row: number, Written: importer.Written{ID: id, Before: before}}
 	if before == nil {
 		b.next.Stored++
 		w.Cells = s.cells[number]

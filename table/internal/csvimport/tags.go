@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // labelsIn returns all that may be looked up for a field's cell. That of tags is one label as a whole, or else a list of them.
-func (r reader) labelsIn(row csvfile.Row, f rows.ImportField) []string {
+func (r reader) labelsIn(row csvfile.Row, f importer.Field) []string {
 	whole := r.labelIn(row, f)
 	if whole == "" {
 		return nil
@@ -20,7 +20,7 @@ func (r reader) labelsIn(row csvfile.Row, f rows.ImportField) []string {
 }
 
 // tagsIn returns the items of a cell as a picker would show them.
-func (r reader) tagsIn(row csvfile.Row, f rows.ImportField) (titles []string) {
+func (r reader) tagsIn(row csvfile.Row, f importer.Field) (titles []string) {
 	for _, item := range csvfile.SplitList(r.textOf(row, f)) {
 		titles = append(titles, r.into.Title(f, item))
 	}
@@ -28,7 +28,7 @@ func (r reader) tagsIn(row csvfile.Row, f rows.ImportField) (titles []string) {
 }
 
 // resolveTags returns the ids for a cell of tags, or else a refusal that names the first wrong one.
-func (r reader) resolveTags(e *entry, f rows.ImportField, labels targets) (ids []string, refusal string) {
+func (r reader) resolveTags(e *entry, f importer.Field, labels targets) (ids []string, refusal string) {
 	titles := r.tagsIn(e.Row, f)
 	isUnknown := func(title string) bool { return labels.find(labelOf(f.Name, title)) == nil }
 	if whole := r.labelIn(e.Row, f); slices.ContainsFunc(titles, isUnknown) && !isUnknown(whole) {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // The number of rows that are taken back together begins low, and grows while that is quick. A foreign key without an index makes it slow.
@@ -22,7 +22,7 @@ const maxJoinedRows = 1000
 
 // written is a row that the import has added or updated. A row that gets references to others of the file has a second entry, with only those.
 type written struct {
-	rows.Written
+	importer.Written
 	Row   int    `json:"line"`
 	Cells string `json:"cells,omitempty"` // of the rowKey of an added row
 
@@ -84,7 +84,7 @@ func firstGroup(entries []written, size int) []written {
 }
 
 func (r run) takeBack(ctx context.Context, b *batch, group []written) error {
-	var wanted []rows.Written
+	var wanted []importer.Written
 	for _, w := range group {
 		wanted = append(wanted, w.Written)
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 // targetsOf returns the id of the stored row that each finding may update, or "". That is the row with its key, or one that an earlier
@@ -58,7 +58,7 @@ func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
 
 // untouched returns the fields that an update leaves. With a key, those are the references whose cell has the stored label, which may name
 // several rows. Without one, it only fills the empty references to the own table.
-func (r run) untouched(ctx context.Context, tx *sql.Tx, e entry, stored rows.ImportedRow) (fields []string, err error) {
+func (r run) untouched(ctx context.Context, tx *sql.Tx, e entry, stored importer.ImportedRow) (fields []string, err error) {
 	for _, name := range r.mapped() {
 		f, _ := findField(r.fields, name)
 		var before string
@@ -76,7 +76,7 @@ func (r run) untouched(ctx context.Context, tx *sql.Tx, e entry, stored rows.Imp
 }
 
 // planUpdate replaces the entry's row by the stored one with the file's columns, and lists the values that differ.
-func (r run) planUpdate(ctx context.Context, tx *sql.Tx, f *finding, stored rows.ImportedRow) (err error) {
+func (r run) planUpdate(ctx context.Context, tx *sql.Tx, f *finding, stored importer.ImportedRow) (err error) {
 	if f.Untouched, err = r.untouched(ctx, tx, f.entry, stored); err != nil {
 		return err
 	}

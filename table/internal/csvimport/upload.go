@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 // MaxRows limits a file. The limit of its size is a tag of the form.
@@ -29,7 +29,7 @@ const maxOddLines = 300
 
 // Upload copies a file into the database, matches its columns, and starts the check unless the user has to answer first. imp has the
 // Ref without an ID, the list, the presets, and the name and digest of the file. The error is a *csvfile.Refusal if the file is at fault.
-func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, content io.ReadSeeker) (id string, err error) {
+func (e *Engine) Upload(ctx context.Context, into *importer.Importer, imp Import, content io.ReadSeeker) (id string, err error) {
 	if err := e.checkOpenImports(ctx, into.Locale, imp.UserID); err != nil {
 		return "", err
 	}
@@ -82,7 +82,7 @@ func (e *Engine) checkOpenImports(ctx context.Context, l *locale.Locale, userID 
 	return nil
 }
 
-func openFile(content func() io.Reader, into *rows.Importer, chosen csvfile.Choice) (*csvfile.File, error) {
+func openFile(content func() io.Reader, into *importer.Importer, chosen csvfile.Choice) (*csvfile.File, error) {
 	file, err := csvfile.Open(content, headsOf(into), chosen)
 	switch l := into.Locale; {
 	case err != nil:
@@ -123,7 +123,7 @@ func (e *Engine) askWithoutRows(ctx context.Context, imp Import, file *csvfile.F
 }
 
 // divide stores the records of a file in pieces, matches its columns, and moves the import to its first state.
-func (e *Engine) divide(ctx context.Context, into *rows.Importer, imp Import, file *csvfile.File) (err error) {
+func (e *Engine) divide(ctx context.Context, into *importer.Importer, imp Import, file *csvfile.File) (err error) {
 	before := imp.Columns
 	imp.Layout = Layout{
 		Format: file.Format, Survey: file.Survey, Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
@@ -209,7 +209,7 @@ func (imp Import) rowAbove(number int) int {
 }
 
 // isExport reports whether a file begins exactly as the list's export does.
-func isExport(file *csvfile.File, into *rows.Importer) bool {
+func isExport(file *csvfile.File, into *importer.Importer) bool {
 	hasSeparator := file.Separator == into.Dialect.Separator || file.Separator == csvfile.OneColumn
 	isSameHead := func(inFile, exported string) bool { return into.Dialect.Unguard(inFile) == exported }
 	return file.HasBOM && file.Encoding == csvfile.UTF8 && file.HeadRow == 1 && hasSeparator && slices.EqualFunc(file.Head, into.Exported(), isSameHead)

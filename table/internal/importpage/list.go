@@ -9,15 +9,15 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // List is the import of one list.
 type List struct {
 	Name, Label string
-	Rows        func(scope string) *rows.Importer                      // is for the fields and the language, and reads no row
-	RowsOfUser  func(ctx context.Context, scope string) *rows.Importer // has what the context's user sees
+	Rows        func(scope string) *importer.Importer                      // is for the fields and the language, and reads no row
+	RowsOfUser  func(ctx context.Context, scope string) *importer.Importer // has what the context's user sees
 	ScopeOf     func(*http.Request) string
 	May         func(ctx context.Context, scope string) error
 	Rights      map[csvimport.Right]func(ctx context.Context, scope string) error // denies those that it lacks

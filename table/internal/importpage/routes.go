@@ -18,6 +18,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
@@ -149,7 +150,7 @@ func pathValue(r *http.Request, name string) string {
 	return value
 }
 
-func (p *Pages) findChoice(ctx context.Context, into *rows.Importer, field, id string) (rows.Choice, error) {
+func (p *Pages) findChoice(ctx context.Context, into *importer.Importer, field, id string) (rows.Choice, error) {
 	tx, err := p.DB.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 	if err != nil {
 		return rows.Choice{}, err
@@ -224,7 +225,7 @@ func (p *Pages) decide(r *http.Request, tx *sql.Tx, d csvimport.Decision) error 
 	return p.explainMissing(ref, p.Engine.Decide(r.Context(), tx, p.Rows(ref.Scope), ref, d))
 }
 
-func (p *Pages) download(name string, write func(context.Context, io.Writer, *rows.Importer, csvimport.Import) error) http.Handler {
+func (p *Pages) download(name string, write func(context.Context, io.Writer, *importer.Importer, csvimport.Import) error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		imp, err := p.find(r)
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
@@ -13,7 +14,7 @@ import (
 // wording chooses the sentences about an import, in the language of its table.
 type wording struct {
 	*locale.Locale
-	into *rows.Importer
+	into *importer.Importer
 	list string // its label
 }
 
@@ -175,7 +176,7 @@ func (w wording) notes(imp csvimport.Import) []string {
 }
 
 // presetFor returns an index of the import's presets, or -1.
-func presetFor(imp csvimport.Import, f rows.ImportField) int {
+func presetFor(imp csvimport.Import, f importer.Field) int {
 	return slices.IndexFunc(imp.Presets, func(p csvimport.Preset) bool { return p.Field == f.Name })
 }
 

@@ -18,7 +18,7 @@ var sqliteNumber = regexp.MustCompile(`^[\s\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-
 
 // checkStaysText refuses a text that SQLite would change. A column's declared type gives it an affinity, and that of a type such as
 // STRING or UUID turns 01234 into 1234: see https://sqlite.org/datatype3.html#determination_of_column_affinity.
-func (t *Table) checkStaysText(ctx context.Context, tx *sql.Tx, c column, value any) error {
+func (t *Table) checkStaysText(ctx context.Context, tx *sql.Tx, c Column, value any) error {
 	text, _ := value.(string)
 	if !c.isLoose || !sqliteNumber.MatchString(text) { // the columns of other tables are declared as text
 		return nil
@@ -28,7 +28,7 @@ func (t *Table) checkStaysText(ctx context.Context, tx *sql.Tx, c column, value 
 	}
 	var declared string
 	const typeOfColumn = `SELECT coalesce((SELECT type FROM pragma_table_info($1) WHERE name = $2 COLLATE NOCASE), '')`
-	if err := tx.QueryRowContext(ctx, typeOfColumn, t.def.Name, c.db).Scan(&declared); err != nil || declared == "" {
+	if err := tx.QueryRowContext(ctx, typeOfColumn, t.def.Name, c.DB).Scan(&declared); err != nil || declared == "" {
 		return err // a column without a type converts nothing
 	}
 	// CAST finds the affinity of a type as a column does. Go and SQLite write some floats differently, and both must give the text back.
@@ -38,7 +38,7 @@ func (t *Table) checkStaysText(ctx context.Context, tx *sql.Tx, c column, value 
 		return err
 	}
 	if inGo != text || inSQL != text {
-		return actors.RejectField(c.name, "converted", t.locale.Say(textConverted, "{number}", inSQL))
+		return actors.RejectField(c.Name, "converted", t.locale.Say(textConverted, "{number}", inSQL))
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
+	"math"
 	"reflect"
 	"slices"
 	"strings"
@@ -271,4 +272,16 @@ func dropNeedlessDetails(choices []Choice) {
 			choices[i].Detail = ""
 		}
 	}
+}
+
+// ChoicesOf returns the visible rows to which a reference can lead: all of them, or the one with an id.
+func (r *Rows) ChoicesOf(ctx context.Context, tx *sql.Tx, field, id string) ([]Choice, error) {
+	if r.fault != nil {
+		return nil, r.fault
+	}
+	lookup := Lookup{Scope: r.scope, Limit: math.MaxInt32}
+	if id != "" {
+		lookup = lookupOf(r.scope, id)
+	}
+	return r.def.References[field].find(ctx, tx, r.sight, lookup)
 }

@@ -25,7 +25,7 @@ var (
 // that column, stands at the column's field.
 func (t *Table) explain(err error) error {
 	v := statement.ViolationOf(err)
-	if err != nil && t.isExisting() {
+	if err != nil && t.IsExisting() {
 		if explained := t.explainExisting(v, err); explained != nil {
 			return explained
 		}
@@ -34,11 +34,11 @@ func (t *Table) explain(err error) error {
 		return err
 	}
 	for _, c := range t.written {
-		if t.isUniqueIndex(v, c) && !t.isExisting() {
-			return t.errTaken(c.name)
+		if t.isUniqueIndex(v, c) && !t.IsExisting() {
+			return t.errTaken(c.Name)
 		}
 		if t.isForeignKey(v, c) { // on PostgreSQL, another transaction can delete a row after checkReferences
-			return errNoChoice(t.locale, c.name)
+			return errNoChoice(t.locale, c.Name)
 		}
 	}
 	v.Log(t.def.Name)
@@ -62,17 +62,17 @@ func (t *Table) errRefused() error {
 }
 
 // isForeignKey knows the names that PostgreSQL gives to a key of one column, and to one that begins with the scope.
-func (t *Table) isForeignKey(v statement.Violation, c column) bool {
-	return v.Name == t.def.Name+"_"+c.db+"_fkey" || v.Name == t.def.Name+"_"+t.scopeColumn+"_"+c.db+"_fkey"
+func (t *Table) isForeignKey(v statement.Violation, c Column) bool {
+	return v.Name == t.def.Name+"_"+c.DB+"_fkey" || v.Name == t.def.Name+"_"+t.scopeColumn+"_"+c.DB+"_fkey"
 }
 
-func (t *Table) isUniqueIndex(v statement.Violation, c column) bool {
-	index := t.def.Name + "_unique_" + c.db
+func (t *Table) isUniqueIndex(v statement.Violation, c Column) bool {
+	index := t.def.Name + "_unique_" + c.DB
 	switch {
 	case v.Kind != statement.Unique:
 		return false
 	case v.Dialect == sqldialect.Postgres:
 		return v.Name == index[:min(len(index), maxIndexName)]
 	}
-	return v.Name == "index '"+index+"'" || strings.HasSuffix(" "+v.Name, " "+t.def.Name+"."+c.db)
+	return v.Name == "index '"+index+"'" || strings.HasSuffix(" "+v.Name, " "+t.def.Name+"."+c.DB)
 }

@@ -19,7 +19,7 @@ func (r *Rows) Delete(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, 
 	ids, err := d.lockVisible(ctx, tx, ids)
 	hasHook := r.hook.Load() != nil
 	if err == nil && (hasHook || d.keeps) {
-		ids, err = r.unnarrowed().referrersFirst(ctx, tx, ids)
+		ids, err = r.Unnarrowed().referrersFirst(ctx, tx, ids)
 	}
 	if err != nil {
 		return Deletion{}, err
@@ -54,7 +54,7 @@ type deleter struct {
 
 func (r *Rows) newDeleter(ctx context.Context, tx *sql.Tx) *deleter {
 	d := &deleter{Rows: new(*r), result: Deletion{ID: rand.Text()}, catalog: newCatalog(tx)}
-	if outer := outerWrites(ctx); len(outer) > 0 && !r.isExisting() {
+	if outer := outerWrites(ctx); len(outer) > 0 && !r.IsExisting() {
 		if last := outer[len(outer)-1]; last.all.keeps && last.all.def.Users.Tables == r.def.Users.Tables {
 			d.cause = last
 		}
@@ -65,7 +65,7 @@ func (r *Rows) newDeleter(ctx context.Context, tx *sql.Tx) *deleter {
 
 // delete deletes some rows with one statement. With a hook, it gets one row.
 func (d *deleter) delete(ctx context.Context, tx *sql.Tx, ids []string, hasHook bool) error {
-	w := d.newWrite(Delete, "", nil, d.newRow())
+	w := d.newWrite(Delete, "", nil, d.NewRow())
 	w.all.keeps, w.isAbsent = d.keeps, true
 	if hasHook {
 		w.id = ids[0]
@@ -107,15 +107,15 @@ func (d *deleter) delete(ctx context.Context, tx *sql.Tx, ids []string, hasHook 
 // referrersFirst orders rows from the newest, except that each comes after those of them which refer to it.
 func (r *Rows) referrersFirst(ctx context.Context, tx *sql.Tx, oldestFirst []string) (ordered []string, err error) {
 	referred := map[string][]string{}
-	own := keep(r.columns, func(c column) bool {
-		return r.def.References[c.name] != nil && r.def.References[c.name].Table == r.def.Name
+	own := Keep(r.columns, func(c Column) bool {
+		return r.def.References[c.Name] != nil && r.def.References[c.Name].Table == r.def.Name
 	})
 	if len(own) > 0 && len(oldestFirst) > 1 {
 		err = r.among(oldestFirst...).Each(ctx, tx, "", func(result *sql.Rows) error {
-			row := r.newRow()
+			row := r.NewRow()
 			err := scan(result, r.columns, row)
 			for _, c := range own {
-				referred[r.idOf(row)] = append(referred[r.idOf(row)], c.in(row).String())
+				referred[r.idOf(row)] = append(referred[r.idOf(row)], c.In(row).String())
 			}
 			return err
 		})

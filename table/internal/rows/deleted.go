@@ -54,7 +54,7 @@ func (r *Rows) captureAll(ctx context.Context, from *catalog, ids []string) (all
 		return nil, nil
 	}
 	for _, id := range ids {
-		row := r.newRow()
+		row := r.NewRow()
 		if err := r.Read(ctx, from.tx, id, row); err != nil {
 			return nil, err
 		}
@@ -78,8 +78,8 @@ func (r *Rows) captureAll(ctx context.Context, from *catalog, ids []string) (all
 // capture returns a stored row with its lines and its tags.
 func (r *Rows) capture(ctx context.Context, from *catalog, row any, columns snapshot) (kept keptRow, err error) {
 	kept = keptRow{Columns: columns, Title: r.showTitle(row), Shown: map[string]shown{}, Lines: map[string][]keptRow{}}
-	for _, c := range keep(r.recorded(), func(c column) bool { return !c.is("text") }) {
-		if kept.Shown[c.name], err = r.show(ctx, from.tx, c, row); err != nil {
+	for _, c := range Keep(r.recorded(), func(c Column) bool { return !c.Is("text") }) {
+		if kept.Shown[c.Name], err = r.show(ctx, from.tx, c, row); err != nil {
 			return kept, err
 		}
 	}
@@ -89,7 +89,7 @@ func (r *Rows) capture(ctx context.Context, from *catalog, row any, columns snap
 		if err != nil {
 			return kept, err
 		}
-		for line := range pointersTo(field.in(row)) {
+		for line := range pointersTo(field.In(row)) {
 			keptLine, err := lines.capture(ctx, from, line, found[lines.idOf(line)])
 			if err != nil {
 				return kept, err

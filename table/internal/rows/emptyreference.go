@@ -14,20 +14,20 @@ var textChooseOne = texts.New("Choose an entry.")
 
 // emptyReference returns what the database gets for an empty reference without the fieldtag null. A foreign key refuses the empty text,
 // so that is NULL if the column has one. The catalog is asked once.
-func (t *Table) emptyReference(ctx context.Context, tx *sql.Tx, c column) (any, error) {
-	known, isKnown := t.referenceColumns.Load(c.db)
+func (t *Table) emptyReference(ctx context.Context, tx *sql.Tx, c Column) (any, error) {
+	known, isKnown := t.referenceColumns.Load(c.DB)
 	if !isKnown {
 		keys, err := foreignkey.From(ctx, tx, t.def.Name)
 		if err != nil {
 			return nil, err
 		}
-		known, _ = t.referenceColumns.LoadOrStore(c.db, keyColumn(keys, c.db))
+		known, _ = t.referenceColumns.LoadOrStore(c.DB, keyColumn(keys, c.DB))
 	}
 	switch inKey := known.(*foreignkey.Column); {
 	case inKey == nil:
 		return "", nil
 	case inKey.IsNotNull:
-		return nil, actors.RejectField(c.name, "missing", t.locale.Say(textChooseOne))
+		return nil, actors.RejectField(c.Name, "missing", t.locale.Say(textChooseOne))
 	}
 	return nil, nil
 }

@@ -21,26 +21,26 @@ type Edit struct {
 // Clean cleans the texts of a new row and of its lines, and sets its sums.
 func (t *Table) Clean(row any) {
 	clean(row, t.columns)
-	t.cleanLines(t.newRow(), row)
+	t.cleanLines(t.NewRow(), row)
 	t.addUp(row)
 }
 
 // Apply sets and cleans the fields that a user has changed, and validates the row. It accepts a problem that an unchanged column had before.
 func (t *Table) Apply(edit Edit, row any) error {
-	stored := copyOf(row)
+	stored := CopyOf(row)
 	if err := t.applyFileEdits(edit, row); err != nil {
 		return err
 	}
 	if err := edit.Merge(); err != nil {
 		return err
 	}
-	clean(row, t.changed(stored, row))
+	clean(row, t.Changed(stored, row))
 	t.cleanLines(stored, row)
 	t.addUp(row)
 
 	var problems actors.Problems
-	old := problemsOf(stored)
-	for _, p := range problemsOf(row) {
+	old := ProblemsOf(stored)
+	for _, p := range ProblemsOf(row) {
 		earlier, isKept := p, false
 		if earlier.Field, isKept = t.storedNameOf(p.Field, stored, row); !isKept || !slices.Contains(old, earlier) {
 			problems.Add(p.Field, p.Code, p.Message)
@@ -49,8 +49,8 @@ func (t *Table) Apply(edit Edit, row any) error {
 	return problems.Err()
 }
 
-// copyOf returns a row that shares the slices and pointers of another.
-func copyOf(row any) any {
+// CopyOf returns a row that shares the slices and pointers of another.
+func CopyOf(row any) any {
 	copied := reflect.New(reflect.TypeOf(row).Elem())
 	copied.Elem().Set(reflect.ValueOf(row).Elem())
 	return copied.Interface()
@@ -60,16 +60,16 @@ func copyOf(row any) any {
 // lines.1.price is lines.2.price there if a line above it was removed. A name of the lines that is no cell has kept it only if all lines have.
 func (t *Table) storedNameOf(field string, stored, row any) (name string, isKept bool) {
 	slice, rest, _ := strings.Cut(field, ".")
-	i := slices.IndexFunc(t.lines, func(lines linesField) bool { return lines.name == slice })
+	i := slices.IndexFunc(t.lines, func(lines linesField) bool { return lines.Name == slice })
 	if i < 0 {
-		c, isColumn := t.column(field)
+		c, isColumn := t.Column(field)
 		return field, isColumn && !c.differs(stored, row)
 	}
 	lines := t.lines[i]
-	before, after := slices.Collect(pointersTo(lines.in(stored))), slices.Collect(pointersTo(lines.in(row)))
+	before, after := slices.Collect(pointersTo(lines.In(stored))), slices.Collect(pointersTo(lines.In(row)))
 	position, cell, _ := strings.Cut(rest, ".")
 	at, err := strconv.Atoi(position)
-	c, isCell := lines.table.column(cell)
+	c, isCell := lines.table.Column(cell)
 	if err != nil || at < 0 || at >= len(after) || !isCell {
 		return field, !lines.differs(stored, row)
 	}
@@ -79,9 +79,9 @@ func (t *Table) storedNameOf(field string, stored, row any) (name string, isKept
 	return slice + "." + strconv.Itoa(was) + "." + cell, was >= 0 && isFirst && !c.differs(before[was], after[at])
 }
 
-// problemsOf validates a copy, as a form does.
-func problemsOf(row any) []actors.Problem {
-	validator, ok := copyOf(row).(actors.Validator)
+// ProblemsOf validates a copy, as a form does.
+func ProblemsOf(row any) []actors.Problem {
+	validator, ok := CopyOf(row).(actors.Validator)
 	if !ok {
 		return nil
 	}
@@ -93,31 +93,31 @@ func problemsOf(row any) []actors.Problem {
 	return nil
 }
 
-// changed returns the written columns in which two rows differ.
-func (t *Table) changed(a, b any) []column {
-	return keep(t.written, func(c column) bool { return !c.is("once") && c.differs(a, b) })
+// Changed returns the written columns in which two rows differ.
+func (t *Table) Changed(a, b any) []Column {
+	return Keep(t.written, func(c Column) bool { return !c.Is("once") && c.differs(a, b) })
 }
 
-func (c column) differs(a, b any) bool {
-	return !reflect.DeepEqual(c.in(a).Interface(), c.in(b).Interface())
+func (c Column) differs(a, b any) bool {
+	return !reflect.DeepEqual(c.In(a).Interface(), c.In(b).Interface())
 }
 
-func clean(row any, columns []column) {
+func clean(row any, columns []Column) {
 	for _, c := range columns {
-		if c.is("line") || c.is("text") {
-			c.in(row).SetString(c.cleaned(c.in(row).String()))
-		} else if c.hasTagIDs() {
+		if c.Is("line") || c.Is("text") {
+			c.In(row).SetString(c.Cleaned(c.In(row).String()))
+		} else if c.HasTagIDs() {
 			c.tags.setIDs(row, c.tags.idsIn(row))
 		}
 	}
 }
 
-// cleaned removes what comes along when users type or paste a text for a column.
-func (c column) cleaned(text string) string {
+// Cleaned removes what comes along when users type or paste a text for a column.
+func (c Column) Cleaned(text string) string {
 	switch {
-	case c.is("line"):
+	case c.Is("line"):
 		return tidy.Words(text)
-	case c.is("text"):
+	case c.Is("text"):
 		return tidy.Paragraphs(text)
 	}
 	return text

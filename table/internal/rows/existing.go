@@ -39,7 +39,8 @@ type Existing struct {
 	AllowsCascade bool
 }
 
-func (t *Table) isExisting() bool {
+// IsExisting reports whether the Def describes a table that other programs use too.
+func (t *Table) IsExisting() bool {
 	return t.def.Existing != nil
 }
 
@@ -47,12 +48,12 @@ func (t *Table) isExisting() bool {
 func (t *Table) adaptToExisting() {
 	for i := range t.columns {
 		c := &t.columns[i]
-		if quoted := quotedName.FindStringSubmatch(c.db); quoted != nil {
-			c.db, c.isExpression = quoted[1], false
+		if quoted := quotedName.FindStringSubmatch(c.DB); quoted != nil {
+			c.DB, c.IsExpression = quoted[1], false
 		}
-		c.isLoose, c.isManaged = true, c.is("key")
-		if c.is("key") {
-			c.keyType = t.def.Existing.Key
+		c.isLoose, c.isManaged = true, c.Is("key")
+		if c.Is("key") {
+			c.KeyType = t.def.Existing.Key
 		}
 	}
 }
@@ -73,7 +74,7 @@ func (t *Table) checkExisting() error {
 // insertExisting leaves each column to the database that has no field, or an empty one with the fieldtag default.
 func (r *Rows) insertExisting(ctx context.Context, tx *sql.Tx, row any, more []cell) (string, error) {
 	clean(row, r.columns)
-	entered := keep(r.written, func(c column) bool { return !c.isLeftToDatabase(row) })
+	entered := Keep(r.written, func(c Column) bool { return !c.IsLeftToDatabase(row) })
 	cells, err := r.cellsOf(ctx, tx, row, entered)
 	if err != nil {
 		return "", err
@@ -91,13 +92,13 @@ func (r *Rows) insertExisting(ctx context.Context, tx *sql.Tx, row any, more []c
 		if err != nil {
 			return "", err
 		}
-		names, values = append(names, statement.Quote(r.id.db)), append(values, key)
+		names, values = append(names, statement.Quote(r.id.DB)), append(values, key)
 	}
 	source := "DEFAULT VALUES"
 	if len(names) > 0 {
 		source = "(" + strings.Join(names, ", ") + ") VALUES (" + strings.Join(values, ", ") + ")"
 	}
-	insert := "INSERT INTO " + statement.Quote(r.def.Name) + " " + source + " RETURNING CAST(" + statement.Quote(r.id.db) + " AS text)"
+	insert := "INSERT INTO " + statement.Quote(r.def.Name) + " " + source + " RETURNING CAST(" + statement.Quote(r.id.DB) + " AS text)"
 	slog.DebugContext(ctx, "write rows", "sql", insert)
 	var key string
 	if err := tx.QueryRowContext(ctx, insert, q.Args...).Scan(&key); err != nil {
@@ -106,8 +107,9 @@ func (r *Rows) insertExisting(ctx context.Context, tx *sql.Tx, row any, more []c
 	return r.keyType().IDOf(key), nil
 }
 
-func (c column) isLeftToDatabase(row any) bool {
-	return c.is("default") && c.in(row).IsZero()
+// IsLeftToDatabase reports whether Insert lets the database choose the value that a row lacks.
+func (c Column) IsLeftToDatabase(row any) bool {
+	return c.Is("default") && c.In(row).IsZero()
 }
 
 // newKey returns the SQL for the key of a new row.
@@ -116,7 +118,7 @@ func (r *Rows) newKey(ctx context.Context, tx *sql.Tx, q *statement.Query) (stri
 		return q.Bind("?", uuid.NewString()), nil
 	}
 	err := statement.LockName(ctx, tx, "next number of "+r.def.Name) // two transactions must not find the same highest key
-	return "(SELECT coalesce(max(" + statement.Quote(r.id.db) + "), 0) + 1 FROM " + statement.Quote(r.def.Name) + ")", err
+	return "(SELECT coalesce(max(" + statement.Quote(r.id.DB) + "), 0) + 1 FROM " + statement.Quote(r.def.Name) + ")", err
 }
 
 // explainExisting is explain for constraints and triggers whose names follow no rule. It returns nil if it has nothing to add.
@@ -146,11 +148,11 @@ func (t *Table) fieldOf(v statement.Violation) string {
 		return t.def.Existing.Constraints[v.Name]
 	}
 	text := strings.ReplaceAll(v.Name, t.def.Name+".", "")
-	named := keep(t.written, func(c column) bool {
-		return regexp.MustCompile(`(?i)(?:^|[^\pL\d_])` + regexp.QuoteMeta(c.db) + `(?:$|[^\pL\d_])`).MatchString(text)
+	named := Keep(t.written, func(c Column) bool {
+		return regexp.MustCompile(`(?i)(?:^|[^\pL\d_])` + regexp.QuoteMeta(c.DB) + `(?:$|[^\pL\d_])`).MatchString(text)
 	})
 	if len(named) != 1 {
 		return ""
 	}
-	return named[0].name
+	return named[0].Name
 }

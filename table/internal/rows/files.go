@@ -22,19 +22,20 @@ var (
 	textOtherFile = texts.New("Someone else has attached “{name}” in the meantime. Look at it before you save again.")
 )
 
-func (c column) isFile() bool {
-	return c.field.Type == reflect.TypeFor[actors.File]()
+// IsFile reports whether the field is an actors.File.
+func (c Column) IsFile() bool {
+	return c.Field.Type == reflect.TypeFor[actors.File]()
 }
 
 // file returns the zero File for a column of another type.
-func (c column) file(row any) actors.File {
-	file, _ := c.in(row).Interface().(actors.File)
+func (c Column) file(row any) actors.File {
+	file, _ := c.In(row).Interface().(actors.File)
 	return file
 }
 
 // File returns the file in a row's field with a name in JSON. It is the zero File if there is no such field.
 func (t *Table) File(row any, name string) actors.File {
-	if c, ok := t.column(name); ok {
+	if c, ok := t.Column(name); ok {
 		return c.file(row)
 	}
 	return actors.File{}
@@ -42,28 +43,28 @@ func (t *Table) File(row any, name string) actors.File {
 
 // FileLimit returns the tag max of a field for people.
 func (t *Table) FileLimit(name string) string {
-	c, _ := t.column(name)
-	return sizeParts.ReplaceAllString(cmp.Or(c.field.Tag.Get("max"), defaultFileLimit), "$1 ")
+	c, _ := t.Column(name)
+	return sizeParts.ReplaceAllString(cmp.Or(c.Field.Tag.Get("max"), defaultFileLimit), "$1 ")
 }
 
-func (t *Table) fileColumns() []column {
-	return keep(t.written, column.isFile)
+func (t *Table) fileColumns() []Column {
+	return Keep(t.written, Column.IsFile)
 }
 
 // fileEditOf finds the table.FileEdit of a column, and reports whether there is one.
-func (t *Table) fileEditOf(c column) (column, bool) {
+func (t *Table) fileEditOf(c Column) (Column, bool) {
 	for _, field := range reflect.VisibleFields(t.def.Row) {
-		if edit := newColumn(field); edit.name == c.name+"_edit" && field.Type == t.def.FileEdit {
+		if edit := newColumn(field); edit.Name == c.Name+"_edit" && field.Type == t.def.FileEdit {
 			return edit, true
 		}
 	}
-	return column{}, false
+	return Column{}, false
 }
 
 func (t *Table) checkFileEdits() error {
 	for _, c := range t.fileColumns() {
-		if _, ok := t.fileEditOf(c); !ok && c.field.Tag.Get("form") != "server" {
-			return fmt.Errorf("the field %s needs a second one: %[1]sEdit table.FileEdit `json:\"%s_edit\" db:\"-\"`", c.field.Name, c.name)
+		if _, ok := t.fileEditOf(c); !ok && c.Field.Tag.Get("form") != "server" {
+			return fmt.Errorf("the field %s needs a second one: %[1]sEdit table.FileEdit `json:\"%s_edit\" db:\"-\"`", c.Field.Name, c.Name)
 		}
 	}
 	return nil
@@ -78,26 +79,26 @@ func (t *Table) applyFileEdits(edit Edit, row any) error {
 		if !ok {
 			continue
 		}
-		field.in(row).Set(field.in(edit.Sent)) // it is not stored, so Merge must find no conflict in it
-		stored, digest := c.file(row), field.in(row).FieldByName("Remove").String()
-		if digest == "" || edit.Changed(c.name) {
+		field.In(row).Set(field.In(edit.Sent)) // it is not stored, so Merge must find no conflict in it
+		stored, digest := c.file(row), field.In(row).FieldByName("Remove").String()
+		if digest == "" || edit.Changed(c.Name) {
 			continue
 		}
-		problems.Check(c.name, digest == stored.Digest || stored.Key == "", "conflict", t.locale.Say(textOtherFile, "{name}", stored.Name))
-		c.in(row).SetZero()
+		problems.Check(c.Name, digest == stored.Digest || stored.Key == "", "conflict", t.locale.Say(textOtherFile, "{name}", stored.Name))
+		c.In(row).SetZero()
 	}
 	return problems.Err()
 }
 
 // noteFiles tells the middleware of a request about the files that some rows have in the columns, before they are replaced or deleted.
-func (r *Rows) noteFiles(ctx context.Context, tx *sql.Tx, ids []string, columns []column) error {
+func (r *Rows) noteFiles(ctx context.Context, tx *sql.Tx, ids []string, columns []Column) error {
 	dropped := storedfile.DroppedIn(ctx)
 	for _, c := range columns {
-		if dropped == nil || !c.isFile() {
+		if dropped == nil || !c.IsFile() {
 			continue
 		}
 		q := r.among(ids...)
-		q.Select, q.From = "stored_files.store_key", q.From+" JOIN stored_files ON stored_files.description = "+c.sql(r.def.Alias)
+		q.Select, q.From = "stored_files.store_key", q.From+" JOIN stored_files ON stored_files.description = "+c.SQL(r.def.Alias)
 		names, err := statement.Values[string](ctx, tx, q, "")
 		if err != nil {
 			return err

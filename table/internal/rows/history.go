@@ -59,7 +59,7 @@ func (w *write) record(ctx context.Context, tx *sql.Tx) error {
 	}
 	var changed difference
 	if w.kind == Update {
-		after := r.newRow()
+		after := r.NewRow()
 		exists, err := r.read(ctx, tx, w.id, after)
 		if err != nil || !exists {
 			return err
@@ -131,7 +131,7 @@ func (r *Rows) compareFields(ctx context.Context, tx *sql.Tx, before, after any)
 		if !c.differs(before, after) {
 			continue
 		}
-		field := fieldDifference{Name: c.name}
+		field := fieldDifference{Name: c.Name}
 		if field.From, err = r.show(ctx, tx, c, before); err != nil {
 			return nil, err
 		}
@@ -148,25 +148,25 @@ func (r *Rows) compareLines(ctx context.Context, tx *sql.Tx, field linesField, b
 	add := func(kind Kind, from, to, named any) error {
 		fields, err := r.compareFields(ctx, tx, from, to)
 		if err == nil && (len(fields) > 0 || kind != Update) {
-			changed = append(changed, lineDifference{kind, field.name, r.showTitle(named), fields})
+			changed = append(changed, lineDifference{kind, field.Name, r.showTitle(named), fields})
 		}
 		return err
 	}
-	unmatched := r.byID(field.in(before))
-	for line := range pointersTo(field.in(after)) {
+	unmatched := r.byID(field.In(before))
+	for line := range pointersTo(field.In(after)) {
 		old, kind := unmatched[r.idOf(line)], Update
 		if delete(unmatched, r.idOf(line)); old == nil {
-			old, kind = r.newRow(), Insert
+			old, kind = r.NewRow(), Insert
 		}
 		if err := add(kind, old, line, line); err != nil {
 			return nil, err
 		}
 	}
-	for line := range pointersTo(field.in(before)) {
+	for line := range pointersTo(field.In(before)) {
 		if unmatched[r.idOf(line)] == nil {
 			continue
 		}
-		if err := add(Delete, line, r.newRow(), line); err != nil {
+		if err := add(Delete, line, r.NewRow(), line); err != nil {
 			return nil, err
 		}
 	}
@@ -174,10 +174,10 @@ func (r *Rows) compareLines(ctx context.Context, tx *sql.Tx, field linesField, b
 }
 
 // recorded returns the columns that a history has. A field without a name in JSON may be a secret.
-func (t *Table) recorded() []column {
-	return keep(t.columns, func(c column) bool {
-		return !c.isExpression && !c.isManaged && c.name != "-" && !strings.EqualFold(c.db, t.scopeColumn) &&
-			(t.def.ParentColumn == "" || !strings.EqualFold(c.db, t.def.ParentColumn) && !strings.EqualFold(c.db, "position"))
+func (t *Table) recorded() []Column {
+	return Keep(t.columns, func(c Column) bool {
+		return !c.IsExpression && !c.isManaged && c.Name != "-" && !strings.EqualFold(c.DB, t.scopeColumn) &&
+			(t.def.ParentColumn == "" || !strings.EqualFold(c.DB, t.def.ParentColumn) && !strings.EqualFold(c.DB, "position"))
 	})
 }
 
@@ -235,8 +235,8 @@ func (r *Rows) History(ctx context.Context, tx *sql.Tx, id string, page int) ([]
 // fieldChanges leaves out the fields that the struct no longer has.
 func (r *Rows) fieldChanges(ctx context.Context, reader *reader, fields []fieldDifference) (changes []FieldChange) {
 	for _, f := range fields {
-		if c, ok := r.column(f.Name); ok {
-			changes = append(changes, FieldChange{c.name, r.labelOf(r.labelColumn(c)), reader.text(ctx, r, c, f.From), reader.text(ctx, r, c, f.To)})
+		if c, ok := r.Column(f.Name); ok {
+			changes = append(changes, FieldChange{c.Name, r.LabelOf(r.LabelColumn(c)), reader.text(ctx, r, c, f.From), reader.text(ctx, r, c, f.To)})
 		}
 	}
 	return changes
@@ -244,13 +244,13 @@ func (r *Rows) fieldChanges(ctx context.Context, reader *reader, fields []fieldD
 
 func (r *Rows) lineChanges(ctx context.Context, reader *reader, lines []lineDifference) (changes []LineChange) {
 	for _, line := range lines {
-		i := slices.IndexFunc(r.lines, func(field linesField) bool { return field.name == line.Name })
+		i := slices.IndexFunc(r.lines, func(field linesField) bool { return field.Name == line.Name })
 		if i < 0 {
 			continue
 		}
 		of := r.ofLines(r.lines[i])
 		changes = append(changes, LineChange{
-			Kind: line.Kind, Name: line.Name, Label: r.labelOf(r.lines[i].column),
+			Kind: line.Kind, Name: line.Name, Label: r.LabelOf(r.lines[i].Column),
 			Title: reader.title(ctx, of, line.Title), Fields: of.fieldChanges(ctx, reader, line.Fields),
 		})
 	}

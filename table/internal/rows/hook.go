@@ -75,8 +75,8 @@ func (w *write) callHook(ctx context.Context, tx *sql.Tx, store func() error) er
 	if depth := len(outerWrites(ctx)); depth >= maxHookDepth {
 		return fmt.Errorf("write %s: functions of OnWrite have called each other %d times; to change its own row, such a function sets Write.After", w.all.def.Name, depth)
 	}
-	before := copyOf(w.before) // the history needs it as it was
-	w.all.detach(before)
+	before := CopyOf(w.before) // the history needs it as it was
+	w.all.Detach(before)
 	seen := Write{Kind: w.kind, Scope: w.all.scope, User: w.all.writer(ctx), Before: before, After: w.row, Store: store}
 	return (*hook)(withOuterWrite(ctx, w), tx, seen)
 }

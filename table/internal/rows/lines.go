@@ -18,7 +18,7 @@ import (
 
 // linesField is a slice of the parent's struct, with the table of its lines.
 type linesField struct {
-	column
+	Column
 	table *Table
 }
 
@@ -28,7 +28,7 @@ func (t *Table) findLines() error {
 	for _, name := range slices.Sorted(maps.Keys(t.def.Lines)) {
 		def := t.def.Lines[name]
 		slice := reflect.SliceOf(def.Row)
-		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return newColumn(f).name == name && f.Type == slice })
+		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return newColumn(f).Name == name && f.Type == slice })
 		if i < 0 {
 			return fmt.Errorf("the Def has the lines %q, but no field of the type %s has that name in JSON", name, slice)
 		}
@@ -57,7 +57,7 @@ func (r *Rows) readLines(ctx context.Context, db statement.Querier, row any) err
 		if err != nil {
 			return err
 		}
-		field.in(row).Set(stored)
+		field.In(row).Set(stored)
 	}
 	return nil
 }
@@ -75,9 +75,9 @@ func (r *Rows) linesOf(ctx context.Context, db statement.Querier, parentID strin
 // changedLines returns the slices in which two rows differ by the order of their lines, or by what is written of one.
 func (t *Table) changedLines(stored, row any) []linesField {
 	return slices.DeleteFunc(slices.Clone(t.lines), func(field linesField) bool {
-		before, after := slices.Collect(pointersTo(field.in(stored))), slices.Collect(pointersTo(field.in(row)))
+		before, after := slices.Collect(pointersTo(field.In(stored))), slices.Collect(pointersTo(field.In(row)))
 		return slices.EqualFunc(before, after, func(a, b any) bool {
-			return field.table.idOf(a) == field.table.idOf(b) && len(field.table.changed(a, b)) == 0
+			return field.table.idOf(a) == field.table.idOf(b) && len(field.table.Changed(a, b)) == 0
 		})
 	})
 }
@@ -85,12 +85,12 @@ func (t *Table) changedLines(stored, row any) []linesField {
 // eachLine calls visit for each line of a row, with the stored line that it continues, or nil. A visitor can send any id, so a line is new
 // unless it is the first with the id of one of the stored lines. A problem of a line gets the name of its field in the parent's form.
 func (field linesField) eachLine(stored, row any, visit func(position int, old, line any) error) error {
-	unmatched := field.table.byID(field.in(stored))
-	for i, line := range slices.Collect(pointersTo(field.in(row))) {
+	unmatched := field.table.byID(field.In(stored))
+	for i, line := range slices.Collect(pointersTo(field.In(row))) {
 		old := unmatched[field.table.idOf(line)]
 		delete(unmatched, field.table.idOf(line))
 		if err := visit(i, old, line); err != nil {
-			return withFieldsBelow(fmt.Sprintf("%s.%d.", field.name, i), err)
+			return withFieldsBelow(fmt.Sprintf("%s.%d.", field.Name, i), err)
 		}
 	}
 	return nil
@@ -101,7 +101,7 @@ func (r *Rows) checkLineReferences(ctx context.Context, tx *sql.Tx, stored, row 
 	for _, field := range r.lines {
 		lines := r.ofLines(field)
 		err := field.eachLine(stored, row, func(_ int, old, line any) error {
-			return lines.checkReferences(ctx, tx, line, lines.changed(cmp.Or(old, lines.newRow()), line))
+			return lines.checkReferences(ctx, tx, line, lines.Changed(cmp.Or(old, lines.NewRow()), line))
 		})
 		if err != nil {
 			return err
@@ -117,8 +117,8 @@ func (r *Rows) saveLines(ctx context.Context, tx *sql.Tx, id string, stored, row
 		if err := r.checkSums(row); err != nil {
 			return err
 		}
-		lines, removed := r.ofLines(field), field.table.byID(field.in(stored))
-		for id := range lines.byID(field.in(row)) {
+		lines, removed := r.ofLines(field), field.table.byID(field.In(stored))
+		for id := range lines.byID(field.In(row)) {
 			delete(removed, id)
 		}
 		if len(removed) > 0 {
@@ -176,7 +176,7 @@ func withFieldsBelow(prefix string, err error) error {
 // cleanLines cleans the columns of a new line, and those of a stored line that have changed.
 func (t *Table) cleanLines(stored, row any) {
 	for _, field := range t.lines {
-		before, after := field.in(stored), field.in(row)
+		before, after := field.In(stored), field.In(row)
 		if after.IsNil() && !before.IsNil() { // so the slice of an unchanged row without lines equals the stored one
 			after.Set(reflect.MakeSlice(after.Type(), 0, 0))
 		}
@@ -184,9 +184,9 @@ func (t *Table) cleanLines(stored, row any) {
 		for line := range pointersTo(after) {
 			old, isStored := known[field.table.idOf(line)]
 			if !isStored {
-				old = field.table.newRow()
+				old = field.table.NewRow()
 			}
-			clean(line, field.table.changed(old, line))
+			clean(line, field.table.Changed(old, line))
 		}
 	}
 }

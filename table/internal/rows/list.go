@@ -78,7 +78,7 @@ func (r *Rows) List(state State) *Query {
 	q := r.Select()
 	q.sql.Order = r.orderBy(state.Sort)
 	r.addFilters(&q.sql, state)
-	if searched := r.columnsWith("search"); len(searched) > 0 && !search.IsEmpty(state.Search) {
+	if searched := r.ColumnsWith("search"); len(searched) > 0 && !search.IsEmpty(state.Search) {
 		q.isSearch = true
 		q.sql.WhereAny(func(either *statement.Query) { r.addSearch(either, state.Search, searched) })
 	}
@@ -87,7 +87,7 @@ func (r *Rows) List(state State) *Query {
 
 // addSearch adds the conditions of which a found row meets one. An amount or a date is not stored as the list shows it, so a row also
 // matches if the whole search is such a value of it.
-func (r *Rows) addSearch(either *statement.Query, text string, searched []column) {
+func (r *Rows) addSearch(either *statement.Query, text string, searched []Column) {
 	var readable []string
 	var tags []*tagsField
 	for _, c := range searched {
@@ -95,13 +95,13 @@ func (r *Rows) addSearch(either *statement.Query, text string, searched []column
 			tags = append(tags, c.tags)
 			continue
 		}
-		cell := c.sql(r.def.Alias)
-		if stored := r.locale.Stored(text, c.valueType()); stored != "" {
+		cell := c.SQL(r.def.Alias)
+		if stored := r.locale.Stored(text, c.ValueType()); stored != "" {
 			// SQLite writes the float 12 as 12.0, and a time has more parts than the search.
 			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", cell), stored, stored+".0", stored+"%:%")
 		}
 		// Users do not see the digits of a Value that is stored as a number. In cents, 500 would find $25.00.
-		if !locale.IsValue(c.valueType()) || c.valueType().Kind() == reflect.String {
+		if !locale.IsValue(c.ValueType()) || c.ValueType().Kind() == reflect.String {
 			readable = append(readable, cell)
 		}
 	}
@@ -177,13 +177,13 @@ func (q *Query) Page(ctx context.Context, tx *sql.Tx, number int, into any) (Pos
 
 // joinTexts moves the texts of rows into one allocation. With thousands of open lists, they would be half of all objects that the
 // garbage collector visits.
-func joinTexts(rows reflect.Value, columns []column) {
+func joinTexts(rows reflect.Value, columns []Column) {
 	eachText := func(f func(reflect.Value)) {
 		for i := range rows.Len() {
 			row := rows.Index(i).Addr().Interface()
 			for _, c := range columns {
 				if c.isText {
-					f(c.in(row))
+					f(c.In(row))
 				}
 			}
 		}

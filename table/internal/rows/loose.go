@@ -15,7 +15,7 @@ const utcOffset = "+00:00"
 // looseField reads a column of a table that exists. SQLite stores a value of any type in any column, and one such row must not break
 // the list. A value that does not fit leaves the field empty, and stays in the database until the user enters another.
 type looseField struct {
-	column
+	Column
 	target reflect.Value
 }
 
@@ -29,7 +29,7 @@ func (f looseField) Scan(stored any) error {
 	}
 	var value any
 	var fits bool
-	switch f.valueType().Kind() {
+	switch f.ValueType().Kind() {
 	case reflect.String:
 		value, fits = f.text(stored)
 	case reflect.Int, reflect.Int16, reflect.Int32, reflect.Int64:
@@ -39,7 +39,7 @@ func (f looseField) Scan(stored any) error {
 	case reflect.Bool:
 		value, fits = convert[bool](stored)
 	default:
-		value, fits = stored, reflect.TypeOf(stored).ConvertibleTo(f.valueType())
+		value, fits = stored, reflect.TypeOf(stored).ConvertibleTo(f.ValueType())
 	}
 	if fits {
 		f.set(reflect.ValueOf(value))
@@ -56,7 +56,7 @@ func (f looseField) set(value reflect.Value) {
 }
 
 func (f looseField) inUTC(stored any) any {
-	if !f.is("utc") {
+	if !f.Is("utc") {
 		return stored
 	}
 	switch stored := stored.(type) {
@@ -72,11 +72,11 @@ func (f looseField) inUTC(stored any) any {
 
 func (f looseField) text(stored any) (string, bool) {
 	text, fits := convert[string](stored)
-	if f.is("padded") {
+	if f.Is("padded") {
 		text = strings.TrimRight(text, " ")
 	}
-	if f.keyType != 0 {
-		return f.keyType.IDOf(text), fits
+	if f.KeyType != 0 {
+		return f.KeyType.IDOf(text), fits
 	}
 	return strings.ToValidUTF8(text, "\uFFFD"), fits
 }
@@ -84,7 +84,7 @@ func (f looseField) text(stored any) (string, bool) {
 // float leaves out NaN and the infinities, which no form can hold.
 func (f looseField) float(stored any) (float64, bool) {
 	number, fits := convert[float64](stored)
-	if f.is("real") { // the driver turns 0.1 into 0.10000000149011612
+	if f.Is("real") { // the driver turns 0.1 into 0.10000000149011612
 		number, _ = strconv.ParseFloat(strconv.FormatFloat(number, 'g', -1, 32), 64)
 	}
 	return number, fits && !math.IsNaN(number) && !math.IsInf(number, 0)

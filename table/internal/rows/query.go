@@ -53,8 +53,8 @@ func (q *Query) Refers(columnSQL, id string) *Query {
 func (t *Table) keyTypeOf(columnSQL string) statement.KeyType {
 	name := strings.Trim(strings.TrimPrefix(columnSQL, t.def.Alias+"."), `"`)
 	for _, c := range t.columns {
-		if c.keyType != 0 && strings.EqualFold(c.db, name) {
-			return c.keyType
+		if c.KeyType != 0 && strings.EqualFold(c.DB, name) {
+			return c.KeyType
 		}
 	}
 	return 0
@@ -73,23 +73,23 @@ func (q *Query) All(ctx context.Context, db statement.Querier, into any) error {
 // WriteCSV writes the columns that have the fieldtag export.
 func (q *Query) WriteCSV(ctx context.Context, db statement.Querier, w io.Writer) error {
 	t := q.table
-	exported := t.columnsWith("export")
+	exported := t.ColumnsWith("export")
 	values := make([]any, len(exported))
 	for i, c := range exported {
-		values[i] = t.labelOf(c)
+		values[i] = t.LabelOf(c)
 	}
 	buffer := t.dialect.AppendRow([]byte(csvfile.BOM), values...)
 	if _, err := w.Write(buffer); err != nil {
 		return err
 	}
 	return q.sql.Each(ctx, db, "", func(result *sql.Rows) error {
-		row := t.newRow()
+		row := t.NewRow()
 		if err := scan(result, t.columns, row); err != nil {
 			return err
 		}
 		for i, c := range exported {
-			if values[i] = c.in(row).Interface(); c.tags != nil {
-				values[i] = t.display(c, row)
+			if values[i] = c.In(row).Interface(); c.tags != nil {
+				values[i] = t.Display(c, row)
 			}
 		}
 		buffer = t.dialect.AppendRow(buffer[:0], values...)
@@ -129,9 +129,9 @@ func ReadAll[T any](ctx context.Context, db statement.Querier, query string, arg
 var structColumns sync.Map
 
 // cachedColumnsOf is columnsOf for a struct that is read again and again, as by a rule in each request.
-func cachedColumnsOf(row reflect.Type) ([]column, error) {
+func cachedColumnsOf(row reflect.Type) ([]Column, error) {
 	if known, ok := structColumns.Load(row); ok {
-		return known.([]column), nil
+		return known.([]Column), nil
 	}
 	columns, err := columnsOf(row)
 	if err == nil {
@@ -140,7 +140,7 @@ func cachedColumnsOf(row reflect.Type) ([]column, error) {
 	return columns, err
 }
 
-func columnsOfResult(result *sql.Rows, row reflect.Type) ([]column, error) {
+func columnsOfResult(result *sql.Rows, row reflect.Type) ([]Column, error) {
 	fields, err := cachedColumnsOf(row)
 	if err != nil {
 		return nil, err
@@ -149,9 +149,9 @@ func columnsOfResult(result *sql.Rows, row reflect.Type) ([]column, error) {
 	if err != nil {
 		return nil, err
 	}
-	columns := make([]column, 0, len(names))
+	columns := make([]Column, 0, len(names))
 	for _, name := range names {
-		i := slices.IndexFunc(fields, func(c column) bool { return c.db == name })
+		i := slices.IndexFunc(fields, func(c Column) bool { return c.DB == name })
 		if i < 0 {
 			return nil, fmt.Errorf("no field has the tag db:%q", name)
 		}

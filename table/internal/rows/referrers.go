@@ -43,7 +43,7 @@ func (r *Rows) explainUse(ctx context.Context, tx *sql.Tx, ids []string, refusal
 // checkDeletable refuses rows that are in use, before they are deleted. The database would not refuse a cascade, and would refuse a
 // deferred foreign key only at the commit, where it cannot be explained.
 func (r *Rows) checkDeletable(ctx context.Context, tx *sql.Tx, ids []string) error {
-	if err := r.lockOnPostgres(ctx, tx, ids, "FOR UPDATE"); err != nil { // no row can begin to refer to them
+	if err := r.LockForDeletion(ctx, tx, ids); err != nil {
 		return err
 	}
 	if err := r.checkUnused(ctx, tx, ids); err != nil {
@@ -51,7 +51,7 @@ func (r *Rows) checkDeletable(ctx context.Context, tx *sql.Tx, ids []string) err
 	}
 	for _, field := range r.lines {
 		lines := r.ofLines(field)
-		q := lines.unnarrowed().selection()
+		q := lines.Unnarrowed().selection()
 		q.WhereIn(lines.def.Alias+"."+statement.Quote(lines.def.ParentColumn), q.BindIDs(0, ids...))
 		if err := lines.checkUnusedAmong(ctx, tx, q); err != nil {
 			return err
@@ -60,10 +60,39 @@ func (r *Rows) checkDeletable(ctx context.Context, tx *sql.Tx, ids []string) err
 	return nil
 }
 
+// LockForDeletion makes other writers of some rows wait, and keeps other rows from beginning to refer to them.
+func (r *Rows) LockForDeletion(ctx context.Context, tx *sql.Tx, ids []string) error {
+	return r.lockOnPostgres(ctx, tx, ids, "FOR UPDATE")
+}
+
+// FindUsed returns the name of a table for each of the ids to whose row another refers, unless that is among the unused ones. That
+// includes lines, and foreign keys with a cascade.
+func (r *Rows) FindUsed(ctx context.Context, tx *sql.Tx, ids []string) (map[string]string, error) {
+	all, unused, users := r.Unnarrowed(), slices.Clone(ids), map[string]string{}
+	referrers, err := all.readReferrers(ctx, tx, true)
+	if err != nil {
+		return nil, err
+	}
+	for count := 0; len(unused) > 0 && len(unused) != count; { // a used row keeps those to which it refers
+		count = len(unused)
+		for _, by := range referrers {
+			used, err := all.idsOf(ctx, tx, all.usedBy(all.among(unused...), by, unused))
+			if err != nil {
+				return nil, err
+			}
+			for _, id := range used {
+				users[id] = by.Table
+			}
+			unused = slices.DeleteFunc(unused, func(id string) bool { return users[id] != "" })
+		}
+	}
+	return users, nil
+}
+
 // checkUnused returns a message if a row with one of the ids is in use. It names the tables that use the rows, but none of their
 // rows, because the user may have no right to see those.
 func (r *Rows) checkUnused(ctx context.Context, tx *sql.Tx, ids []string) error {
-	return r.checkUnusedAmong(ctx, tx, r.unnarrowed().among(ids...), ids...)
+	return r.checkUnusedAmong(ctx, tx, r.Unnarrowed().among(ids...), ids...)
 }
 
 // checkUnusedAmong is checkUnused for the rows of a query. It ignores the rows with the ids, and their lines, as referrers.
@@ -95,7 +124,7 @@ func (r *Rows) checkUnusedAmong(ctx context.Context, tx *sql.Tx, q statement.Que
 
 func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) ([]referrer, error) {
 	// A restore brings back the lines and the tags, and nothing else that a cascade has deleted or changed.
-	return r.readReferrers(ctx, tx, r.keeps || r.isExisting() && !r.def.Existing.AllowsCascade)
+	return r.readReferrers(ctx, tx, r.keeps || r.IsExisting() && !r.def.Existing.AllowsCascade)
 }
 
 // readReferrers returns the referrers by their names. With cascades, it includes the foreign keys that would delete or change their rows.
@@ -124,7 +153,7 @@ func (r *Rows) readReferrers(ctx context.Context, tx *sql.Tx, withCascades bool)
 func (r *Rows) usedBy(q statement.Query, by referrer, deleted []string) statement.Query {
 	refers := "(" + strings.Join(by.Refers, " OR ") + ")"
 	if by.Table == r.def.Name && len(deleted) > 0 {
-		refers += " AND " + r.id.sql("referrer") + " NOT IN " + q.BindIDs(r.keyType(), deleted...)
+		refers += " AND " + r.id.SQL("referrer") + " NOT IN " + q.BindIDs(r.keyType(), deleted...)
 	}
 	for _, field := range r.lines {
 		if r.keeps && by.Table == field.table.def.Name {
@@ -139,7 +168,7 @@ func (r *Rows) titlesOf(ctx context.Context, tx *sql.Tx, ids []string) (titles [
 	q := r.among(ids...)
 	q.Order = r.orderBy("")
 	err = q.Each(ctx, tx, "", func(result *sql.Rows) error {
-		row := r.newRow()
+		row := r.NewRow()
 		err := scan(result, r.columns, row)
 		titles = append(titles, r.Title(row))
 		return err

@@ -205,7 +205,7 @@ func (p pendingRow) insertOtherLines(ctx context.Context, to *catalog, part pend
 // finish calls the hooks of the rows that are back with this one, and then its own. The row was captured before those were deleted, so
 // what their hooks do to it, such as adding to a total, is taken back.
 func (p pendingRow) finish(ctx context.Context, to *catalog) error {
-	w := p.rows.newWrite(Restore, p.Columns.text("id"), nil, p.rows.newRow())
+	w := p.rows.newWrite(Restore, p.Columns.text("id"), nil, p.rows.NewRow())
 	if len(p.with) > 0 {
 		absent := *w
 		absent.isAbsent = true

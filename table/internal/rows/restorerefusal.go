@@ -38,21 +38,21 @@ func (p pendingRow) refersToOneOf(others []pendingRow) bool {
 func (e refusedRow) explain(ctx context.Context, tx *sql.Tx) error {
 	of, reader := e.cause.rows.forMessages(ctx), newReader(tx)
 	code, text, field, err := e.findCause(ctx, tx)
-	name, value := of.locale.Say(textHidden), of.locale.Say(textHidden)
+	name, value := of.locale.Say(TextHidden), of.locale.Say(TextHidden)
 	if !e.row.isHidden {
-		name, value = reader.title(ctx, e.row.rows.forMessages(ctx), e.row.Title), reader.text(ctx, of, field, e.cause.Shown[field.name])
+		name, value = reader.title(ctx, e.row.rows.forMessages(ctx), e.row.Title), reader.text(ctx, of, field, e.cause.Shown[field.Name])
 	}
-	return cmp.Or[error](err, reader.err, actors.Reject(code, of.locale.Say(text, "{name}", name, "{value}", value, "{field}", of.labelOf(of.labelColumn(field)))))
+	return cmp.Or[error](err, reader.err, actors.Reject(code, of.locale.Say(text, "{name}", name, "{value}", value, "{field}", of.LabelOf(of.LabelColumn(field)))))
 }
 
 // findCause returns the code and the text of the message, and the field if the text names one.
-func (e refusedRow) findCause(ctx context.Context, tx *sql.Tx) (code, text string, field column, err error) {
+func (e refusedRow) findCause(ctx context.Context, tx *sql.Tx) (code, text string, field Column, err error) {
 	of, v := e.cause.rows, statement.ViolationOf(e.error)
 	for _, c := range of.recorded() {
 		if of.isUniqueIndex(v, c) {
 			return "taken", textRestoreTaken, c, nil
 		}
-		if source, id := of.def.References[c.name], e.cause.Shown[c.name].ID; v.Kind == statement.ForeignKey && source != nil && id != "" {
+		if source, id := of.def.References[c.Name], e.cause.Shown[c.Name].ID; v.Kind == statement.ForeignKey && source != nil && id != "" {
 			q := statement.Query{Select: "TRUE", From: statement.Quote(source.Table), ID: statement.Quote(source.keyColumn())}
 			q.WhereKey(source.Key, id)
 			if exists, err := statement.Value[bool](ctx, tx, q); err != nil || !exists {
@@ -62,7 +62,7 @@ func (e refusedRow) findCause(ctx context.Context, tx *sql.Tx) (code, text strin
 	}
 	v.Log(of.def.Name)
 	if v.Kind == statement.Unique {
-		return "taken", textRestoreExists, column{}, nil
+		return "taken", textRestoreExists, Column{}, nil
 	}
-	return "refused", textRestoreRefused, column{}, nil
+	return "refused", textRestoreRefused, Column{}, nil
 }

@@ -21,7 +21,7 @@ type Rows struct {
 	scope  string
 	user   string            // for whom the rows were narrowed, or ""
 	sight  *visibility.Sight // narrows each SELECT, and no other statement
-	ofUser *visibility.Sight // the sight that unnarrowed has removed
+	ofUser *visibility.Sight // the sight that Unnarrowed has removed
 	fault  error             // of finding the user's role; each statement returns it
 
 	keeps   bool               // rows are deleted so that they can be restored
@@ -45,8 +45,8 @@ func (r *Rows) SeenBy(viewer visibility.Viewer, fault error) *Rows {
 	return &Rows{Table: r.Table, scope: r.scope, user: viewer.User, sight: r.def.Rules.SightOf(viewer), fault: fault}
 }
 
-// unnarrowed returns all rows of the scope, for the same user.
-func (r *Rows) unnarrowed() *Rows {
+// Unnarrowed returns all rows of the scope, for the same user.
+func (r *Rows) Unnarrowed() *Rows {
 	all := *r
 	all.sight, all.ofUser = nil, cmp.Or(r.sight, r.ofUser)
 	return &all
@@ -68,7 +68,7 @@ func (r *Rows) lacksScope() bool {
 // selection selects all columns of these rows.
 func (r *Rows) selection() statement.Query {
 	from := r.aliased() + " " + r.def.Joins + "\n" // a comment after the last join must not swallow the conditions
-	q := statement.Query{Select: r.selected, From: from, ID: r.id.sql(r.def.Alias), Faults: []error{r.fault}, Lens: r.sight}
+	q := statement.Query{Select: r.selected, From: from, ID: r.id.SQL(r.def.Alias), Faults: []error{r.fault}, Lens: r.sight}
 	if r.lacksScope() {
 		q.Where("FALSE")
 	} else if r.scopeColumn != "" {
@@ -135,7 +135,7 @@ func (r *Rows) Lock(ctx context.Context, tx *sql.Tx, id string, row any, copies 
 
 // lock also locks rows that the viewer does not see, because only the lock keeps that from changing.
 func (r *Rows) lock(ctx context.Context, tx *sql.Tx, ids []string) error {
-	if r.isExisting() { // an UPDATE would fire the table's triggers
+	if r.IsExisting() { // an UPDATE would fire the table's triggers
 		return r.lockOnPostgres(ctx, tx, ids, "FOR NO KEY UPDATE")
 	}
 	_, err := r.set(ctx, tx, ids, `created = created`, nil) // SQLite has no SELECT ... FOR UPDATE

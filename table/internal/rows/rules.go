@@ -32,7 +32,7 @@ func (t *Table) checkAccess() error {
 		return errors.New("lines are seen and recorded with their parent, so their Def has no Readers, Visible, Follows or History")
 	case hasRule && a.Rules == nil:
 		return errors.New("the Def has Readers, Visible or Follows, which need a Scope with Roles")
-	case a.History && t.isExisting():
+	case a.History && t.IsExisting():
 		return errors.New("an Existing table can have no History, because other programs change it too")
 	case a.History && (a.Users.Of == nil || a.Users.Table == "" || a.Users.Name == ""):
 		return errors.New("History needs a Scope with all fields of Users")
@@ -67,9 +67,9 @@ func (t *Table) addRule() error {
 	}
 	rule := visibility.Rule{Table: t.def.Name, Alias: t.def.Alias, ScopeColumn: t.scopeColumn, Readers: a.Readers, Visible: a.Visible, Reads: a.Reads}
 	for _, name := range a.Follows {
-		c, _ := t.column(name)
+		c, _ := t.Column(name)
 		source := t.def.References[name]
-		rule.Follows = append(rule.Follows, visibility.Parent{Column: c.db, Table: source.Table, Key: source.keyColumn()})
+		rule.Follows = append(rule.Follows, visibility.Parent{Column: c.DB, Table: source.Table, Key: source.keyColumn()})
 	}
 	problems := []error{a.Rules.Add(rule)}
 	follow := func(table, alias, column string) {

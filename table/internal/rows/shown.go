@@ -12,7 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
-var textHidden = texts.New("Hidden")
+// TextHidden replaces the label of a row that the viewer does not see.
+var TextHidden = texts.New("Hidden")
 
 var (
 	// qualifier matches the alias before a column.
@@ -29,10 +30,10 @@ type shown struct {
 }
 
 // show returns the value of a column in a row that was read with all its labels.
-func (r *Rows) show(ctx context.Context, tx *sql.Tx, c column, row any) (shown, error) {
-	field, source := c.in(row), r.def.References[c.name]
-	switch label := r.labelColumn(c); {
-	case c.isFile():
+func (r *Rows) show(ctx context.Context, tx *sql.Tx, c Column, row any) (shown, error) {
+	field, source := c.In(row), r.def.References[c.Name]
+	switch label := r.LabelColumn(c); {
+	case c.IsFile():
 		return shown{Text: c.file(row).Name}, nil
 	case c.tags != nil:
 		var value shown
@@ -41,9 +42,9 @@ func (r *Rows) show(ctx context.Context, tx *sql.Tx, c column, row any) (shown, 
 		}
 		return value, nil
 	case source == nil || field.IsZero():
-		return shown{Text: r.display(c, row)}, nil
-	case label.isExpression: // it also has the label of a row that is no longer among the choices
-		return shown{Text: r.locale.Title(label.in(row).Interface()), ID: field.String()}, nil
+		return shown{Text: r.Display(c, row)}, nil
+	case label.IsExpression: // it also has the label of a row that is no longer among the choices
+		return shown{Text: r.locale.Title(label.In(row).Interface()), ID: field.String()}, nil
 	}
 	found, err := source.find(ctx, tx, nil, lookupOf(r.scope, field.String()))
 	if len(found) == 0 {
@@ -52,9 +53,9 @@ func (r *Rows) show(ctx context.Context, tx *sql.Tx, c column, row any) (shown, 
 	return shown{Text: found[0].Label, ID: field.String()}, err
 }
 
-// display is show for a column that is neither a file nor a single reference.
-func (t *Table) display(c column, row any) string {
-	switch field := c.in(row); {
+// Display returns the value of a column as pages show it, unless that is a file or a single reference.
+func (t *Table) Display(c Column, row any) string {
+	switch field := c.In(row); {
 	case c.tags != nil:
 		var labels []string
 		for _, tag := range c.tags.labelsIn(row) {
@@ -63,7 +64,7 @@ func (t *Table) display(c column, row any) string {
 		return csvfile.JoinList(labels)
 	case c.isText && field.IsZero():
 		return ""
-	case t.def.Enums[c.name] != nil:
+	case t.def.Enums[c.Name] != nil:
 		return t.locale.LabelOf(field.String())
 	default:
 		return t.locale.Display(field.Interface())
@@ -73,29 +74,29 @@ func (t *Table) display(c column, row any) string {
 func (t *Table) showTitle(row any) shown {
 	title := shown{Text: t.Title(row)}
 	if c, ok := t.titleReference(); ok {
-		title.ID = c.in(row).String()
+		title.ID = c.In(row).String()
 	}
 	return title
 }
 
 // titleReference finds the reference whose label is the title.
-func (t *Table) titleReference() (column, bool) {
-	i := slices.IndexFunc(t.columns, func(c column) bool { return t.def.References[c.name] != nil && t.labelColumn(c).db == t.title.db })
+func (t *Table) titleReference() (Column, bool) {
+	i := slices.IndexFunc(t.columns, func(c Column) bool { return t.def.References[c.Name] != nil && t.LabelColumn(c).DB == t.title.DB })
 	if i < 0 {
-		return column{}, false
+		return Column{}, false
 	}
 	return t.columns[i], true
 }
 
-// labelColumn returns the column that shows a reference, such as category for category_id. Without one, it returns the column itself.
-func (t *Table) labelColumn(reference column) column {
+// LabelColumn returns the column that shows a reference, such as category for category_id. Without one, it returns the column itself.
+func (t *Table) LabelColumn(reference Column) Column {
 	if reference.tags != nil {
 		return reference.tags.labels
 	}
-	i := slices.IndexFunc(t.columns, func(c column) bool {
-		return c.isExpression && c.tags == nil && (c.name+"_id" == reference.name || t.englishLabelOf(c) == t.englishLabelOf(reference))
+	i := slices.IndexFunc(t.columns, func(c Column) bool {
+		return c.IsExpression && c.tags == nil && (c.Name+"_id" == reference.Name || t.EnglishLabelOf(c) == t.EnglishLabelOf(reference))
 	})
-	if i < 0 || t.def.References[reference.name] == nil {
+	if i < 0 || t.def.References[reference.Name] == nil {
 		return reference
 	}
 	return t.columns[i]
@@ -114,8 +115,8 @@ func newReader(tx *sql.Tx) *reader {
 }
 
 // text returns a value of a column. A viewer who does not see all rows of a reference gets the label that they see now, or none.
-func (rd *reader) text(ctx context.Context, r *Rows, c column, value shown) string {
-	source := r.def.References[c.name]
+func (rd *reader) text(ctx context.Context, r *Rows, c Column, value shown) string {
+	source := r.def.References[c.Name]
 	switch {
 	case value.Tags != nil:
 		var labels []string
@@ -123,16 +124,16 @@ func (rd *reader) text(ctx context.Context, r *Rows, c column, value shown) stri
 			labels = append(labels, rd.text(ctx, r, c, tag))
 		}
 		return csvfile.JoinList(labels)
-	case value.ID == "" || r.sight == nil || source != nil && !r.sight.Affects(source.sql()+" "+r.sqlBehind(r.labelColumn(c))):
+	case value.ID == "" || r.sight == nil || source != nil && !r.sight.Affects(source.sql()+" "+r.sqlBehind(r.LabelColumn(c))):
 		return value.Text
 	case source == nil: // the field is no longer a reference
-		return r.locale.Say(textHidden)
+		return r.locale.Say(TextHidden)
 	}
 	key := reference{source, value.ID}
 	if rd.labels[key] == "" && rd.err == nil {
 		var found []Choice
 		found, rd.err = source.find(ctx, rd.tx, r.sight, lookupOf(r.scope, value.ID))
-		if rd.labels[key] = r.locale.Say(textHidden); len(found) > 0 {
+		if rd.labels[key] = r.locale.Say(TextHidden); len(found) > 0 {
 			rd.labels[key] = found[0].Label
 		}
 	}
@@ -145,20 +146,20 @@ func (rd *reader) title(ctx context.Context, r *Rows, title shown) string {
 		return rd.text(ctx, r, c, title)
 	}
 	if r.sight.Affects(r.sqlBehind(r.title)) {
-		return r.locale.Say(textHidden)
+		return r.locale.Say(TextHidden)
 	}
 	return title.Text
 }
 
 // sqlBehind returns the expression of a column with the joins that it uses, also through other joins. If it errs, it returns more joins.
-func (t *Table) sqlBehind(c column) string {
-	if !c.isExpression || c.tags != nil { // their Source has all that tags read
+func (t *Table) sqlBehind(c Column) string {
+	if !c.IsExpression || c.tags != nil { // their Source has all that tags read
 		return ""
 	}
-	if !qualifier.MatchString(c.db) {
-		return c.db + " " + t.def.Joins
+	if !qualifier.MatchString(c.DB) {
+		return c.DB + " " + t.def.Joins
 	}
-	read, joins := c.db, joinWord.Split(t.def.Joins, -1)
+	read, joins := c.DB, joinWord.Split(t.def.Joins, -1)
 	for {
 		i := slices.IndexFunc(joins, func(join string) bool {
 			return slices.ContainsFunc(qualifier.FindAllStringSubmatch(read, -1), func(m []string) bool {

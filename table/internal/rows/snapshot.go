@@ -15,8 +15,8 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/storedfile"
 )
 
-// storedColumn is a column as the catalog has it. A table can have more of them than its struct.
-type storedColumn struct {
+// StoredColumn is a column as the catalog has it. A table can have more of them than its struct.
+type StoredColumn struct {
 	Name        string `db:"name"`
 	IsGenerated bool   `db:"is_generated"`
 	Default     string `db:"default_value"` // SQL, or ""
@@ -31,12 +31,13 @@ const (
 		WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`
 )
 
-func readStoredColumns(ctx context.Context, db statement.Querier, table string) ([]storedColumn, error) {
+// ReadStoredColumns returns the columns of a table in their order.
+func ReadStoredColumns(ctx context.Context, db statement.Querier, table string) ([]StoredColumn, error) {
 	dialect, err := sqldialect.Of(ctx, db)
 	if err != nil {
 		return nil, err
 	}
-	return ReadAll[storedColumn](ctx, db, dialect.Choose(sqliteColumns, postgresColumns), table)
+	return ReadAll[StoredColumn](ctx, db, dialect.Choose(sqliteColumns, postgresColumns), table)
 }
 
 // snapshot has each column of a row exactly as the database has it, by its name. It is stored with a deleted row.
@@ -96,7 +97,7 @@ func (s snapshot) text(column string) string {
 // layout has the columns that a table has now.
 type layout struct {
 	table   string
-	columns []storedColumn
+	columns []StoredColumn
 	dialect sqldialect.Dialect
 }
 
@@ -119,7 +120,7 @@ func (c *catalog) layoutOf(ctx context.Context, table string) (layout, error) {
 	if err != nil {
 		return layout{}, err
 	}
-	columns, err := readStoredColumns(ctx, c.tx, table)
+	columns, err := ReadStoredColumns(ctx, c.tx, table)
 	if err != nil {
 		return layout{}, err
 	}

@@ -25,7 +25,7 @@ func (t *Table) orderBy(sort string) string {
 	if isDescending {
 		direction = " DESC"
 	}
-	if c, _ := t.column(name); c.canBeEmpty() { // otherwise PostgreSQL needs no second index
+	if c, _ := t.Column(name); c.canBeEmpty() { // otherwise PostgreSQL needs no second index
 		nulls = " NULLS LAST"
 	}
 	return " ORDER BY " + t.sorts[name] + direction + nulls + ", " + t.lastOrder(direction)
@@ -33,31 +33,31 @@ func (t *Table) orderBy(sort string) string {
 
 // lastOrder returns the end of each order.
 func (t *Table) lastOrder(direction string) string {
-	if t.isExisting() {
-		return t.id.sql(t.def.Alias) + direction
+	if t.IsExisting() {
+		return t.id.SQL(t.def.Alias) + direction
 	}
 	return fmt.Sprintf("%[1]s.created%[2]s, %[1]s.id%[2]s", t.def.Alias, direction)
 }
 
 // canBeEmpty is false for a number or a bool that is not a pointer.
-func (c column) canBeEmpty() bool {
-	zero := reflect.Zero(c.field.Type)
+func (c Column) canBeEmpty() bool {
+	zero := reflect.Zero(c.Field.Type)
 	return !zero.CanInt() && !zero.CanFloat() && zero.Kind() != reflect.Bool
 }
 
 // order returns the SQL by which a column is sorted. It is NULL for an empty cell.
-func (c column) order(def Def) string {
-	switch own := c.field.Tag.Get("order"); {
+func (c Column) order(def Def) string {
+	switch own := c.Field.Tag.Get("order"); {
 	case own != "":
 		return own
-	case len(def.Enums[c.name]) > 0:
-		return enumOrder(c.sql(def.Alias), def.Enums[c.name])
+	case len(def.Enums[c.Name]) > 0:
+		return enumOrder(c.SQL(def.Alias), def.Enums[c.Name])
 	case c.tags != nil:
 		return textOrder(c.tags.labelsSQL)
 	case c.isText:
-		return textOrder(c.sql(def.Alias))
+		return textOrder(c.SQL(def.Alias))
 	}
-	return c.sql(def.Alias)
+	return c.SQL(def.Alias)
 }
 
 func textOrder(text string) string {

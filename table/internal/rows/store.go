@@ -24,7 +24,7 @@ func (r *Rows) insert(ctx context.Context, tx *sql.Tx, id string, row any, more 
 	if r.scopeColumn != "" {
 		more = append(more, cell{r.scopeColumn, r.scope})
 	}
-	if r.isExisting() {
+	if r.IsExisting() {
 		return r.insertExisting(ctx, tx, row, more)
 	}
 	cells, err := r.cellsOf(ctx, tx, row, r.written)
@@ -45,7 +45,7 @@ func (r *Rows) insert(ctx context.Context, tx *sql.Tx, id string, row any, more 
 
 // update stores the columns in which a row differs from the stored one, and more cells.
 func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...cell) error {
-	ids, changed := []string{r.idOf(stored)}, slices.DeleteFunc(r.changed(stored, row), column.hasTagIDs)
+	ids, changed := []string{r.idOf(stored)}, slices.DeleteFunc(r.Changed(stored, row), Column.HasTagIDs)
 	if len(changed)+len(more) == 0 {
 		return nil
 	}
@@ -66,30 +66,30 @@ func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...
 }
 
 // cellsOf cleans some columns of a row, checks their references, keeps their files, and returns their values. Tags have none.
-func (r *Rows) cellsOf(ctx context.Context, tx *sql.Tx, row any, columns []column) ([]cell, error) {
+func (r *Rows) cellsOf(ctx context.Context, tx *sql.Tx, row any, columns []Column) ([]cell, error) {
 	clean(row, columns)
 	if err := r.checkReferences(ctx, tx, row, columns); err != nil {
 		return nil, err
 	}
 	var cells []cell
 	for _, c := range columns {
-		if c.hasTagIDs() {
+		if c.HasTagIDs() {
 			continue
 		}
-		value := c.argument(row)
+		value := c.Argument(row)
 		if err := r.checkStaysText(ctx, tx, c, value); err != nil {
 			return nil, err
 		}
 		var err error
-		if c.isFile() {
-			value, err = storedfile.Keep(ctx, tx, r.def.Name, c.db, c.file(row))
-		} else if r.def.References[c.name] != nil && value == "" && c.keyType == 0 {
+		if c.IsFile() {
+			value, err = storedfile.Keep(ctx, tx, r.def.Name, c.DB, c.file(row))
+		} else if r.def.References[c.Name] != nil && value == "" && c.KeyType == 0 {
 			value, err = r.emptyReference(ctx, tx, c)
 		}
 		if err != nil {
 			return nil, err
 		}
-		cells = append(cells, cell{c.db, value})
+		cells = append(cells, cell{c.DB, value})
 	}
 	return cells, nil
 }
@@ -100,13 +100,13 @@ type reference struct {
 	id     string
 }
 
-func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns []column) error {
+func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns []Column) error {
 	for _, c := range columns {
-		to := reference{r.def.References[c.name], c.in(row).String()}
-		if to.source == nil || c.hasTagIDs() || r.checked[to] {
+		to := reference{r.def.References[c.Name], c.In(row).String()}
+		if to.source == nil || c.HasTagIDs() || r.checked[to] {
 			continue
 		}
-		if err := to.source.Check(ctx, tx, r.sight, r.scope, c.name, to.id); err != nil {
+		if err := to.source.Check(ctx, tx, r.sight, r.scope, c.Name, to.id); err != nil {
 			return err
 		}
 		r.checked[to] = true
@@ -115,12 +115,12 @@ func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns
 }
 
 // checkUnchecked checks those of some ids for a column that a set lacks, with one statement, and adds them to it.
-func (r *Rows) checkUnchecked(ctx context.Context, tx *sql.Tx, c column, ids []string, checked map[reference]bool) error {
-	source := r.def.References[c.name]
+func (r *Rows) checkUnchecked(ctx context.Context, tx *sql.Tx, c Column, ids []string, checked map[reference]bool) error {
+	source := r.def.References[c.Name]
 	unchecked := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id string) bool {
 		return id == "" || checked[reference{source, id}]
 	})
-	if err := source.checkAll(ctx, tx, r.sight, r.scope, c.name, unchecked); err != nil {
+	if err := source.checkAll(ctx, tx, r.sight, r.scope, c.Name, unchecked); err != nil {
 		return err
 	}
 	for _, id := range ids {
@@ -151,7 +151,7 @@ func (r *Rows) remove(ctx context.Context, tx *sql.Tx, ids []string) (count int6
 	if len(ids) == 0 {
 		return 0, nil
 	}
-	if r.isExisting() || r.keeps {
+	if r.IsExisting() || r.keeps {
 		if err := r.checkDeletable(ctx, tx, ids); err != nil {
 			return 0, err
 		}

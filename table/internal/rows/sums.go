@@ -27,9 +27,9 @@ var textSumTooLarge = texts.New("With this, “{field}” would exceed {limit}."
 
 // sumField is a column that adds up the product of some cells of each line.
 type sumField struct {
-	column
+	Column
 	lines   linesField
-	factors []column
+	factors []Column
 }
 
 // findSums adds a column for each field with the tag sum.
@@ -43,8 +43,8 @@ func (t *Table) findSums() error {
 		if err != nil {
 			return fmt.Errorf("the field %s has the tag sum:%q: %w", field.Name, formula, err)
 		}
-		s.db = s.selectSum(t)
-		if err := t.addColumn(s.column); err != nil {
+		s.DB = s.selectSum(t)
+		if err := t.addColumn(s.Column); err != nil {
 			return err
 		}
 		t.sums = append(t.sums, s)
@@ -52,19 +52,19 @@ func (t *Table) findSums() error {
 	return nil
 }
 
-func (t *Table) parseSum(c column, formula string) (sumField, error) {
+func (t *Table) parseSum(c Column, formula string) (sumField, error) {
 	slice, product, _ := strings.Cut(strings.ReplaceAll(formula, " ", ""), ".")
-	i := slices.IndexFunc(t.lines, func(lines linesField) bool { return lines.name == slice })
+	i := slices.IndexFunc(t.lines, func(lines linesField) bool { return lines.Name == slice })
 	switch {
-	case c.db != "-" || !isNumber(c.field.Type):
+	case c.DB != "-" || !isNumber(c.Field.Type):
 		return sumField{}, errors.New(`it must be a number with the tag db:"-"`)
 	case i < 0:
 		return sumField{}, errors.New(`it must begin with a name in Def.Lines, as in "lines.quantity*price"`)
 	}
-	s := sumField{column: c, lines: t.lines[i]}
+	s := sumField{Column: c, lines: t.lines[i]}
 	for name := range strings.SplitSeq(product, "*") {
-		factor, ok := s.lines.table.column(strings.TrimPrefix(name, slice+"."))
-		if !ok || factor.isExpression || !isNumber(factor.valueType()) {
+		factor, ok := s.lines.table.Column(strings.TrimPrefix(name, slice+"."))
+		if !ok || factor.IsExpression || !isNumber(factor.ValueType()) {
 			return sumField{}, fmt.Errorf("a line stores no number with the name %q in JSON; for more than a product, write SQL into the tag db", name)
 		}
 		s.factors = append(s.factors, factor)
@@ -76,17 +76,17 @@ func isNumber(t reflect.Type) bool {
 	return t.Kind() == reflect.Int64 || t.Kind() == reflect.Int || t.Kind() == reflect.Float64
 }
 
-func (s sumField) isFloat() bool { return s.field.Type.Kind() == reflect.Float64 }
+func (s sumField) isFloat() bool { return s.Field.Type.Kind() == reflect.Float64 }
 
 func (s sumField) hasFloatFactor() bool {
-	return slices.ContainsFunc(s.factors, func(c column) bool { return c.valueType().Kind() == reflect.Float64 })
+	return slices.ContainsFunc(s.factors, func(c Column) bool { return c.ValueType().Kind() == reflect.Float64 })
 }
 
 // selectSum returns the column's subquery. PostgreSQL rounds a half away from zero only if it is numeric, as SQLite and Go do.
 func (s sumField) selectSum(t *Table) string {
 	var factors []string
 	for _, c := range s.factors {
-		factors = append(factors, c.sql("summed"))
+		factors = append(factors, c.SQL("summed"))
 	}
 	factors[0] = "CAST(" + factors[0] + " AS numeric)"
 	product := strings.Join(factors, " * ")
@@ -97,7 +97,7 @@ func (s sumField) selectSum(t *Table) string {
 		sum = fmt.Sprintf("CAST(coalesce(sum(round(round(CAST(%s AS numeric), %d))), 0) AS bigint)", product, sumDecimals)
 	}
 	lines := s.lines.table.def
-	condition := "summed." + statement.Quote(lines.ParentColumn) + " = " + t.id.sql(t.def.Alias)
+	condition := "summed." + statement.Quote(lines.ParentColumn) + " = " + t.id.SQL(t.def.Alias)
 	if t.scopeColumn != "" {
 		condition += " AND " + t.sameScope("summed")
 	}
@@ -107,20 +107,20 @@ func (s sumField) selectSum(t *Table) string {
 // of returns the sum for a row. If that is too large, it returns zero, and the position of the line that makes it so. Otherwise that is -1.
 func (s sumField) of(row any) (sum reflect.Value, tooLarge int) {
 	var total float64
-	for i, line := range slices.Collect(pointersTo(s.lines.in(row))) {
+	for i, line := range slices.Collect(pointersTo(s.lines.In(row))) {
 		amount := s.amountOf(line)
 		if total += amount; !(math.Abs(amount) <= maxSum && math.Abs(total) <= maxSum) {
-			return reflect.Zero(s.field.Type), i
+			return reflect.Zero(s.Field.Type), i
 		}
 	}
-	return reflect.ValueOf(withoutNoise(total)).Convert(s.field.Type), -1
+	return reflect.ValueOf(withoutNoise(total)).Convert(s.Field.Type), -1
 }
 
 // amountOf returns 0 for a line with an empty factor.
 func (s sumField) amountOf(line any) float64 {
 	amount := 1.0
 	for _, c := range s.factors {
-		factor := reflect.Indirect(c.in(line))
+		factor := reflect.Indirect(c.In(line))
 		if !factor.IsValid() {
 			return 0
 		}
@@ -145,7 +145,7 @@ func withoutNoise(number float64) float64 {
 func (t *Table) addUp(row any) {
 	for _, s := range t.sums {
 		sum, _ := s.of(row) // checkSums refuses one that is too large
-		s.in(row).Set(sum)
+		s.In(row).Set(sum)
 	}
 }
 
@@ -153,7 +153,7 @@ func (t *Table) addUp(row any) {
 func (t *Table) checkSums(row any) error {
 	for _, s := range t.sums {
 		if _, line := s.of(row); line >= 0 {
-			field := fmt.Sprintf("%s.%d.%s", s.lines.name, line, s.factors[len(s.factors)-1].name)
+			field := fmt.Sprintf("%s.%d.%s", s.lines.Name, line, s.factors[len(s.factors)-1].Name)
 			return actors.RejectField(field, "too_large", t.describeLimit(s))
 		}
 	}
@@ -161,13 +161,13 @@ func (t *Table) checkSums(row any) error {
 }
 
 func (t *Table) describeLimit(s sumField) string {
-	limit := reflect.ValueOf(int64(maxSum)).Convert(s.field.Type).Interface()
-	return t.locale.Say(textSumTooLarge, "{field}", t.labelOf(s.column), "{limit}", t.locale.Display(limit))
+	limit := reflect.ValueOf(int64(maxSum)).Convert(s.Field.Type).Interface()
+	return t.locale.Say(textSumTooLarge, "{field}", t.LabelOf(s.Column), "{limit}", t.locale.Display(limit))
 }
 
 // DisplaySum returns a sum of a row's lines as pages show it, or "" if it is too large. It panics if no sum has the name in JSON.
 func (t *Table) DisplaySum(row any, name string) string {
-	i := slices.IndexFunc(t.sums, func(s sumField) bool { return s.name == name })
+	i := slices.IndexFunc(t.sums, func(s sumField) bool { return s.Name == name })
 	if i < 0 {
 		panic(fmt.Sprintf("table %s: no field with the tag sum has the name %q in JSON", t.def.Name, name))
 	}

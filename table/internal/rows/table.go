@@ -48,9 +48,9 @@ type Table struct {
 	locale      *locale.Locale
 	dialect     *csvfile.Dialect
 
-	columns   []column
-	written   []column // those of the columns that Insert and Update take from a row
-	id, title column
+	columns   []Column
+	written   []Column // those of the columns that Insert and Update take from a row
+	id, title Column
 	lines     []linesField
 	tags      []*tagsField
 	sums      []sumField
@@ -78,9 +78,9 @@ func New(def Def, scopeColumn string, l *locale.Locale) (*Table, error) {
 	}
 	var selected []string
 	for _, c := range t.columns {
-		selected = append(selected, c.sql(def.Alias))
-		if c.is("sort") {
-			t.sorts[c.name] = c.order(def)
+		selected = append(selected, c.SQL(def.Alias))
+		if c.Is("sort") {
+			t.sorts[c.Name] = c.order(def)
 		}
 	}
 	t.selected = strings.Join(selected, ", ")
@@ -99,45 +99,45 @@ func (t *Table) readColumns() (err error) {
 	if t.columns, err = columnsOf(t.def.Row); err != nil {
 		return err
 	}
-	if t.isExisting() {
+	if t.IsExisting() {
 		t.adaptToExisting()
 	}
 	for i, c := range t.columns {
-		if source := t.def.References[c.name]; source != nil {
-			t.columns[i].keyType = source.Key
+		if source := t.def.References[c.Name]; source != nil {
+			t.columns[i].KeyType = source.Key
 		}
 	}
-	t.written = keep(t.columns, column.isWritten)
+	t.written = Keep(t.columns, Column.isWritten)
 	return nil
 }
 
 // unstoredField finds a field with the tag db:"-" by its name in JSON and its type, and reports whether there is one.
-func (t *Table) unstoredField(name string, typ reflect.Type) (column, bool) {
+func (t *Table) unstoredField(name string, typ reflect.Type) (Column, bool) {
 	for _, field := range reflect.VisibleFields(t.def.Row) {
-		if c := newColumn(field); c.name == name && c.db == "-" && field.Type == typ {
+		if c := newColumn(field); c.Name == name && c.DB == "-" && field.Type == typ {
 			return c, true
 		}
 	}
-	return column{}, false
+	return Column{}, false
 }
 
 // addColumn adds a field for which this package has written the SQL. The columns keep the order of the struct.
-func (t *Table) addColumn(c column) error {
+func (t *Table) addColumn(c Column) error {
 	if err := c.checkTags(nil); err != nil {
-		return fmt.Errorf("the field %s %w", c.field.Name, err)
+		return fmt.Errorf("the field %s %w", c.Field.Name, err)
 	}
 	t.columns = append(t.columns, c)
-	slices.SortFunc(t.columns, func(a, b column) int { return slices.Compare(a.field.Index, b.field.Index) })
-	t.written = keep(t.columns, column.isWritten)
+	slices.SortFunc(t.columns, func(a, b Column) int { return slices.Compare(a.Field.Index, b.Field.Index) })
+	t.written = Keep(t.columns, Column.isWritten)
 	return nil
 }
 
 func (t *Table) findIDAndTitle() error {
-	titles := t.columnsWith("title")
+	titles := t.ColumnsWith("title")
 	if len(titles) != 1 {
 		return fmt.Errorf("one field needs the fieldtag title, and %d have it", len(titles))
 	}
-	ids := keep(t.columns, func(c column) bool { return c.isManaged && (c.is("key") || c.db == "id") && c.isText })
+	ids := Keep(t.columns, func(c Column) bool { return c.isManaged && (c.Is("key") || c.DB == "id") && c.isText })
 	if len(ids) == 0 {
 		return errors.New(`one string field needs the tag db:"id", or the fieldtag key if the table is Existing`)
 	}
@@ -148,13 +148,13 @@ func (t *Table) findIDAndTitle() error {
 func (t *Table) checkInputs() error {
 	lookups := []string{t.def.Joins}
 	for _, c := range t.columns {
-		if c.isExpression && c.field.Tag.Get("db") != "-" {
-			lookups = append(lookups, c.db)
+		if c.IsExpression && c.Field.Tag.Get("db") != "-" {
+			lookups = append(lookups, c.DB)
 		}
 	}
 	for _, c := range t.columns {
 		if err := t.checkInput(c, strings.Join(lookups, " ")); err != nil {
-			return fmt.Errorf("the field %s %w", c.field.Name, err)
+			return fmt.Errorf("the field %s %w", c.Field.Name, err)
 		}
 	}
 	return nil
@@ -162,24 +162,24 @@ func (t *Table) checkInputs() error {
 
 // checkInput finds the slips with which a form would lose or misread an entry, or reach the rows of another scope. lookups is the SQL
 // of the joins and expressions.
-func (t *Table) checkInput(c column, lookups string) error {
-	_, hasChoices := t.def.References[c.name]
+func (t *Table) checkInput(c Column, lookups string) error {
+	_, hasChoices := t.def.References[c.Name]
 	switch {
-	case c.isWritten() && strings.EqualFold(c.db, t.scopeColumn):
+	case c.isWritten() && strings.EqualFold(c.DB, t.scopeColumn):
 		return fmt.Errorf("needs the fieldtag read, because only the scope sets %s", t.scopeColumn)
-	case c.isWritten() && t.def.ParentColumn != "" && (strings.EqualFold(c.db, t.def.ParentColumn) || strings.EqualFold(c.db, "position")):
-		return fmt.Errorf("needs the fieldtag read, because only the parent of a line sets %s", c.db)
-	case c.name == "-" || c.field.Tag.Get("form") == "server" || t.def.ParentColumn != "" && c.db == "id":
+	case c.isWritten() && t.def.ParentColumn != "" && (strings.EqualFold(c.DB, t.def.ParentColumn) || strings.EqualFold(c.DB, "position")):
+		return fmt.Errorf("needs the fieldtag read, because only the parent of a line sets %s", c.DB)
+	case c.Name == "-" || c.Field.Tag.Get("form") == "server" || t.def.ParentColumn != "" && c.DB == "id":
 		return nil
-	case !c.isWritten() && c.field.Tag.Get("db") == "-":
+	case !c.isWritten() && c.Field.Tag.Get("db") == "-":
 		return errors.New(`is computed, so it needs form:"server"`)
 	case !c.isWritten():
-		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
+		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.DB)
 	case !hasChoices && c.isText && (!c.isLoose || t.scopeColumn != "") && c.isComparedWithID(lookups):
-		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.name)
-	case hasIgnoredUnmarshalForm(c.valueType()):
-		return fmt.Errorf("is a %s, whose UnmarshalForm a form calls only if the type also has UnmarshalText or UnmarshalJSON", c.valueType())
-	case c.valueType() == reflect.TypeFor[float64]() && t.locale.DecimalMark != "." && c.field.Tag.Get("number") == "":
+		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.Name)
+	case hasIgnoredUnmarshalForm(c.ValueType()):
+		return fmt.Errorf("is a %s, whose UnmarshalForm a form calls only if the type also has UnmarshalText or UnmarshalJSON", c.ValueType())
+	case c.ValueType() == reflect.TypeFor[float64]() && t.locale.DecimalMark != "." && c.Field.Tag.Get("number") == "":
 		return fmt.Errorf(`needs the tag number:"local", so that it reads 1.200 as users of %s mean it`, t.locale.Language)
 	}
 	return nil
@@ -201,7 +201,7 @@ func (t *Table) checkDef() error {
 		return fmt.Errorf("the Def has the Parent %q, which is not among its References", parent)
 	}
 	for _, name := range slices.Concat(slices.Sorted(maps.Keys(t.def.Enums)), slices.Sorted(maps.Keys(t.def.References))) {
-		if c, ok := t.column(name); !ok || !c.isText && !c.hasTagIDs() {
+		if c, ok := t.Column(name); !ok || !c.isText && !c.HasTagIDs() {
 			return fmt.Errorf("the Def has %q, but no string field has that name in JSON", name)
 		}
 	}
@@ -213,64 +213,90 @@ func (t *Table) checkDef() error {
 	return t.checkExisting()
 }
 
+// Shape is what a table has read from its Def and its struct, with the scope of some rows. The caller must not change it.
+type Shape struct {
+	Def                Def
+	ScopeColumn, Scope string
+	Locale             *locale.Locale
+	Dialect            *csvfile.Dialect
+	Columns, Written   []Column
+	ID, Title          Column
+}
+
+// Shape describes these rows.
+func (r *Rows) Shape() Shape {
+	return Shape{r.def, r.scopeColumn, r.scope, r.locale, r.dialect, r.columns, r.written, r.id, r.title}
+}
+
+// FilesAndLines returns the fields that no text can fill.
+func (t *Table) FilesAndLines() []Column {
+	columns := t.fileColumns()
+	for _, lines := range t.lines {
+		columns = append(columns, lines.Column)
+	}
+	return columns
+}
+
 // Name returns the name of the table in SQL.
 func (t *Table) Name() string {
 	return t.def.Name
 }
 
-// column finds a column by its name in JSON.
-func (t *Table) column(name string) (column, bool) {
+// Column finds a column by its name in JSON.
+func (t *Table) Column(name string) (Column, bool) {
 	for _, c := range t.columns {
-		if c.name == name {
+		if c.Name == name {
 			return c, true
 		}
 	}
-	return column{}, false
+	return Column{}, false
 }
 
-func (t *Table) columnsWith(word string) []column {
-	return keep(t.columns, func(c column) bool { return c.is(word) })
+// ColumnsWith returns the columns whose fieldtag has a word.
+func (t *Table) ColumnsWith(word string) []Column {
+	return Keep(t.columns, func(c Column) bool { return c.Is(word) })
 }
 
-// keep returns a new slice with the columns for which a function is true.
-func keep(columns []column, isWanted func(column) bool) []column {
-	return slices.DeleteFunc(slices.Clone(columns), func(c column) bool { return !isWanted(c) })
+// Keep returns a new slice with the columns for which a function is true.
+func Keep(columns []Column, isWanted func(Column) bool) []Column {
+	return slices.DeleteFunc(slices.Clone(columns), func(c Column) bool { return !isWanted(c) })
 }
 
-func (t *Table) newRow() any {
+// NewRow returns a pointer to a new struct.
+func (t *Table) NewRow() any {
 	return reflect.New(t.def.Row).Interface()
 }
 
 func (t *Table) idOf(row any) string {
-	return t.id.in(row).String()
+	return t.id.In(row).String()
 }
 
 // keyType returns the type of the table's primary key.
 func (t *Table) keyType() statement.KeyType {
-	return t.id.keyType
+	return t.id.KeyType
 }
 
 func (t *Table) aliased() string {
 	return statement.Quote(t.def.Name) + " AS " + t.def.Alias
 }
 
-// labelOf returns the name of a column for people.
-func (t *Table) labelOf(c column) string {
-	return t.locale.Own(t.englishLabelOf(c))
+// LabelOf returns the name of a column for people.
+func (t *Table) LabelOf(c Column) string {
+	return t.locale.Own(t.EnglishLabelOf(c))
 }
 
-// englishLabelOf is labelOf without its translation.
-func (t *Table) englishLabelOf(c column) string {
-	return cmp.Or(c.field.Tag.Get("label"), t.locale.Label(c.name))
+// EnglishLabelOf is LabelOf without its translation.
+func (t *Table) EnglishLabelOf(c Column) string {
+	return cmp.Or(c.Field.Tag.Get("label"), t.locale.Label(c.Name))
 }
 
 // Title returns the name of a row.
 func (t *Table) Title(row any) string {
-	field := t.title.in(row)
+	field := t.title.In(row)
 	switch {
-	case t.def.Enums[t.title.name] != nil:
+	case t.def.Enums[t.title.Name] != nil:
 		return t.locale.Title(t.locale.LabelOf(field.String()))
-	case t.title.db == t.id.db: // the number of a row has no groups of digits
+	case t.title.DB == t.id.DB: // the number of a row has no groups of digits
 		number, _ := t.locale.Cell(field.Interface())
 		return t.locale.Title(number)
 	}

@@ -33,7 +33,7 @@ type TagTable struct {
 type tagsField struct {
 	TagTable
 	source      *Source
-	ids, labels column
+	ids, labels Column
 	idsSQL      string
 	labelsSQL   string // without the ids, for an order
 }
@@ -60,15 +60,15 @@ func (t *Table) addTags(name string, f *tagsField) (err error) {
 		return errors.New(`no []string with the tag db:"-" has that name in JSON`)
 	case !hasLabels:
 		return fmt.Errorf(`no []views.Choice with the tag db:"-" has the name %q in JSON`, f.Labels)
-	case t.isExisting() || t.def.ParentColumn != "" || f.source.Table == t.def.Name:
+	case t.IsExisting() || t.def.ParentColumn != "" || f.source.Table == t.def.Name:
 		return errors.New("lines and Existing tables can have none, and no table can have its own rows as tags")
 	case f.source.LabelType != reflect.TypeFor[string]():
 		return fmt.Errorf("the labels of their choices must be strings, and not of the type %s", f.source.LabelType)
 	}
 	f.idsSQL = fmt.Sprintf("(SELECT string_agg(CAST(%s AS text), '%s' ORDER BY %[1]s) %[3]s)", f.tagColumn(), betweenTags, f.linksOf(t))
 	f.labelsSQL = f.selectLabels(t, "")
-	f.ids.db, f.ids.isExpression, f.ids.tags = f.Name, false, f
-	f.labels.db, f.labels.tags = f.selectLabels(t, "CAST("+statement.Quote(f.source.keyColumn())+" AS text) || '"+afterTagID+"' || "), f
+	f.ids.DB, f.ids.IsExpression, f.ids.tags = f.Name, false, f
+	f.labels.DB, f.labels.tags = f.selectLabels(t, "CAST("+statement.Quote(f.source.keyColumn())+" AS text) || '"+afterTagID+"' || "), f
 	t.tags = append(t.tags, f)
 	return errors.Join(t.addColumn(f.ids), t.addColumn(f.labels))
 }
@@ -79,7 +79,7 @@ func (f *tagsField) from() string      { return "FROM " + statement.Quote(f.Name
 
 // linksOf returns the end of a subquery for the links of a row.
 func (f *tagsField) linksOf(t *Table) string {
-	return f.from() + " WHERE " + f.rowColumn() + " = " + t.id.sql(t.def.Alias)
+	return f.from() + " WHERE " + f.rowColumn() + " = " + t.id.SQL(t.def.Alias)
 }
 
 // selectLabels returns the subquery for the labels of a row's tags, each after some SQL. It also finds a tag that is no longer a choice.
@@ -114,13 +114,13 @@ func (r *Rows) hasTagWith(q *statement.Query, f *tagsField, terms search.Terms) 
 		f.linksOf(r.Table), statement.Quote(s.Table), condition, terms.FoundIn(q, s.searched()...))
 }
 
-// hasTagIDs reports whether the column has the ids of tags.
-func (c column) hasTagIDs() bool { return c.tags != nil && !c.isExpression }
+// HasTagIDs reports whether the column has the ids of tags.
+func (c Column) HasTagIDs() bool { return c.tags != nil && !c.IsExpression }
 
-func (f *tagsField) idsIn(row any) []string { return f.ids.in(row).Interface().([]string) }
+func (f *tagsField) idsIn(row any) []string { return f.ids.In(row).Interface().([]string) }
 
 func (f *tagsField) labelsIn(row any) []views.Choice {
-	return f.labels.in(row).Interface().([]views.Choice)
+	return f.labels.In(row).Interface().([]views.Choice)
 }
 
 // setIDs gives a row a sorted copy of some ids, so that two rows with the same tags are equal.
@@ -129,11 +129,11 @@ func (f *tagsField) setIDs(row any, ids []string) {
 	if len(ids) == 0 {
 		ids = nil
 	}
-	f.ids.in(row).Set(reflect.ValueOf(ids))
+	f.ids.In(row).Set(reflect.ValueOf(ids))
 }
 
 // set reads the result of the subquery of one of the two columns.
-func (f *tagsField) set(c column, row any, text string) {
+func (f *tagsField) set(c Column, row any, text string) {
 	var ids []string
 	var labels []views.Choice
 	for tag := range strings.SplitSeq(text, betweenTags) {
@@ -141,10 +141,10 @@ func (f *tagsField) set(c column, row any, text string) {
 		id := f.source.Key.IDOf(key)
 		ids, labels = append(ids, id), append(labels, views.Choice{ID: id, Label: f.source.Locale.Title(label)})
 	}
-	if c.hasTagIDs() {
+	if c.HasTagIDs() {
 		f.setIDs(row, ids)
 	} else {
-		c.in(row).Set(reflect.ValueOf(labels))
+		c.In(row).Set(reflect.ValueOf(labels))
 	}
 }
 
@@ -218,7 +218,7 @@ func (r *Rows) insertLinks(ctx context.Context, tx *sql.Tx, f *tagsField, links 
 	}
 	err := statement.WriteLists(ctx, tx, "INSERT INTO "+statement.Quote(f.Name)+" ("+names+") VALUES ", "", links)
 	if statement.ViolationOf(err).Kind == statement.ForeignKey { // on PostgreSQL, another transaction can delete a tag after checkTags
-		return errNoChoice(r.locale, f.ids.name)
+		return errNoChoice(r.locale, f.ids.Name)
 	}
 	return r.explain(err)
 }
@@ -242,4 +242,14 @@ func (f *tagsField) withoutDeletedTags(ctx context.Context, tx *sql.Tx, links []
 	q.WhereKey(f.source.Key, ids...)
 	found, err := statement.Values[string](ctx, tx, q, "")
 	return slices.DeleteFunc(slices.Clone(links), func(link keptRow) bool { return !slices.Contains(found, link.Columns.text(f.TagColumn)) }), err
+}
+
+// TagIDs returns the ids in a column that HasTagIDs.
+func (c Column) TagIDs(row any) []string { return c.tags.idsIn(row) }
+
+// AddHiddenTags gives a row those tags of a stored one that the viewer does not see. It does nothing for a column without tags.
+func (c Column) AddHiddenTags(stored, row any) {
+	if f := c.tags; f != nil {
+		f.setIDs(row, slices.Concat(f.idsIn(row), f.hiddenIn(stored)))
+	}
 }

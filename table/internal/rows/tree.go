@@ -19,23 +19,23 @@ var textCycle = texts.New("A record cannot be below itself. Choose one that is n
 
 // tree is a table in which a column leads from each row to the row above it.
 type tree struct {
-	parent   column
+	parent   Column
 	referred string // the column whose value the parent has
 }
 
 // tree reports whether the Def's Parent refers to the table itself.
 func (t *Table) tree() (tree, bool) {
-	parent, _ := t.column(cmp.Or(t.def.Parent, defaultParent))
-	source := t.def.References[parent.name]
+	parent, _ := t.Column(cmp.Or(t.def.Parent, defaultParent))
+	source := t.def.References[parent.Name]
 	if source == nil || source.Table != t.def.Name {
 		return tree{}, false
 	}
-	return tree{parent, cmp.Or(source.KeyColumn, t.id.db)}, true
+	return tree{parent, cmp.Or(source.KeyColumn, t.id.DB)}, true
 }
 
 // isMovedBy reports whether the assignments of an UPDATE may change the parent.
 func (t tree) isMovedBy(assignments string) bool {
-	return strings.Contains(strings.ToLower(assignments), strings.ToLower(t.parent.db))
+	return strings.Contains(strings.ToLower(assignments), strings.ToLower(t.parent.DB))
 }
 
 // move runs a statement that gives the rows with the ids other parents. It undoes that if one of them is then below itself.
@@ -51,7 +51,7 @@ func (r *Rows) move(ctx context.Context, tx *sql.Tx, t tree, ids []string, updat
 		}
 		hasCycle, err := r.isBelowItself(ctx, tx, t, ids)
 		if hasCycle {
-			return actors.RejectField(t.parent.name, "cycle", r.locale.Say(textCycle))
+			return actors.RejectField(t.parent.Name, "cycle", r.locale.Say(textCycle))
 		}
 		return err
 	})
@@ -71,10 +71,10 @@ func (r *Rows) isBelowItself(ctx context.Context, tx *sql.Tx, t tree, ids []stri
 			SELECT rows_above.origin, %[2]s FROM rows_above JOIN %[3]s ON %[1]s = rows_above.ancestor)
 		SELECT EXISTS (SELECT 1 FROM rows_above WHERE origin = ancestor)`
 	q, referred := r.among(ids...), r.def.Alias+"."+statement.Quote(t.referred)
-	if !t.parent.is("null") {
-		q.Where(referred + " <> " + t.parent.sql(r.def.Alias))
+	if !t.parent.Is("null") {
+		q.Where(referred + " <> " + t.parent.SQL(r.def.Alias))
 	}
 	var found bool
-	err := tx.QueryRowContext(ctx, fmt.Sprintf(query, referred, t.parent.sql(r.def.Alias), r.aliased(), q.Condition()), q.Args...).Scan(&found)
+	err := tx.QueryRowContext(ctx, fmt.Sprintf(query, referred, t.parent.SQL(r.def.Alias), r.aliased(), q.Condition()), q.Args...).Scan(&found)
 	return found, err
 }

@@ -38,9 +38,9 @@ type write struct {
 }
 
 func (r *Rows) newWrite(kind Kind, id string, stored, row any) *write {
-	all := r.unnarrowed()
+	all := r.Unnarrowed()
 	all.checked, all.keeps = map[reference]bool{}, false
-	return &write{all: all, kind: kind, id: id, before: r.newRow(), stored: stored, row: row}
+	return &write{all: all, kind: kind, id: id, before: r.NewRow(), stored: stored, row: row}
 }
 
 // Insert stores a row with its lines under a new id, which it returns.
@@ -52,11 +52,11 @@ func (r *Rows) Insert(ctx context.Context, tx *sql.Tx, row any) (string, error) 
 		return "", err
 	}
 	w := r.newWrite(Insert, "", nil, row)
-	if !r.isExisting() {
+	if !r.IsExisting() {
 		w.id = rand.Text()
-		r.id.in(row).SetString(w.id)
+		r.id.In(row).SetString(w.id)
 	}
-	r.detach(row)
+	r.Detach(row)
 	r.Clean(row)
 	if err := w.checkEntered(ctx, tx, r, w.before, r.written); err != nil {
 		return "", err
@@ -72,21 +72,21 @@ func (r *Rows) Update(ctx context.Context, tx *sql.Tx, id string, row any, chang
 	if err := r.checkWritable(); err != nil {
 		return err
 	}
-	stored := r.newRow() // is no copy of row, because change can write through a field that is a pointer
+	stored := r.NewRow() // is no copy of row, because change can write through a field that is a pointer
 	if err := r.Lock(ctx, tx, id, row, stored); err != nil {
 		return err
 	}
 	if err := change(); err != nil {
 		return err
 	}
-	r.detach(row)
-	clean(row, r.changed(stored, row))
+	r.Detach(row)
+	clean(row, r.Changed(stored, row))
 	r.cleanLines(stored, row)
-	if len(r.changed(stored, row))+len(r.changedLines(stored, row)) == 0 {
+	if len(r.Changed(stored, row))+len(r.changedLines(stored, row)) == 0 {
 		return nil
 	}
 	w := r.newWrite(Update, r.idOf(stored), stored, row)
-	if err := w.checkEntered(ctx, tx, r, stored, r.changed(stored, row)); err != nil {
+	if err := w.checkEntered(ctx, tx, r, stored, r.Changed(stored, row)); err != nil {
 		return err
 	}
 	if r.isObserved() {
@@ -117,7 +117,7 @@ func (r *Rows) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments st
 	}
 	var total int64
 	for _, id := range ids { // the hook of one row can write the next
-		w := r.newWrite(Update, id, nil, r.newRow())
+		w := r.newWrite(Update, id, nil, r.NewRow())
 		if err := w.all.Read(ctx, tx, id, w.before); err != nil {
 			return 0, err
 		}
@@ -146,7 +146,7 @@ func (r *Rows) lockVisible(ctx context.Context, tx *sql.Tx, ids []string) ([]str
 }
 
 // checkEntered refuses a reference that the viewer has entered and cannot see. One that the stored row has stays.
-func (w *write) checkEntered(ctx context.Context, tx *sql.Tx, viewer *Rows, stored any, entered []column) error {
+func (w *write) checkEntered(ctx context.Context, tx *sql.Tx, viewer *Rows, stored any, entered []Column) error {
 	r := *viewer
 	r.checked = w.all.checked
 	if err := r.checkReferences(ctx, tx, w.row, entered); err != nil {
@@ -194,7 +194,7 @@ func (w *write) store(ctx context.Context, tx *sql.Tx) error {
 		if err != nil {
 			return err
 		}
-		w.id, stored = id, w.all.newRow()
+		w.id, stored = id, w.all.NewRow()
 	} else if err := w.all.update(ctx, tx, stored, w.row); err != nil {
 		return err
 	}
@@ -206,24 +206,24 @@ func (w *write) store(ctx context.Context, tx *sql.Tx) error {
 
 // reload reads the stored row into the write's row, whose other fields stay.
 func (w *write) reload(ctx context.Context, tx *sql.Tx) error {
-	fresh := w.all.newRow()
-	w.stored = w.all.newRow()
+	fresh := w.all.NewRow()
+	w.stored = w.all.NewRow()
 	if _, err := w.all.read(ctx, tx, w.id, fresh, w.stored); err != nil {
 		return err
 	}
-	copyColumns(fresh, w.row, w.all.columns)
+	CopyColumns(fresh, w.row, w.all.columns)
 	for _, lines := range w.all.lines {
-		lines.in(w.row).Set(lines.in(fresh))
+		lines.In(w.row).Set(lines.In(fresh))
 	}
 	return nil
 }
 
 // copyExpressions copies the columns that are SQL expressions, also of the lines that both rows have.
 func (t *Table) copyExpressions(from, to any) {
-	copyColumns(from, to, keep(t.columns, func(c column) bool { return c.isExpression }))
+	CopyColumns(from, to, Keep(t.columns, func(c Column) bool { return c.IsExpression }))
 	for _, lines := range t.lines {
-		known := lines.table.byID(lines.in(from))
-		for id, line := range lines.table.byID(lines.in(to)) {
+		known := lines.table.byID(lines.In(from))
+		for id, line := range lines.table.byID(lines.In(to)) {
 			if known[id] != nil {
 				lines.table.copyExpressions(known[id], line)
 			}
@@ -231,26 +231,27 @@ func (t *Table) copyExpressions(from, to any) {
 	}
 }
 
-func copyColumns(from, to any, columns []column) {
+// CopyColumns gives a row the values that another has in some columns.
+func CopyColumns(from, to any, columns []Column) {
 	for _, c := range columns {
-		c.in(to).Set(c.in(from))
+		c.In(to).Set(c.In(from))
 	}
 }
 
-// detach gives a row copies of its lines, its tags and the values of its pointers, so that cleaning and the hook do not change those of the caller.
-func (t *Table) detach(row any) {
+// Detach gives a row copies of its lines, its tags and the values of its pointers, so that cleaning and the hook do not change those of the caller.
+func (t *Table) Detach(row any) {
 	for _, c := range t.columns {
-		if field := c.in(row); field.Kind() == reflect.Pointer && !field.IsNil() {
-			field.Set(reflect.ValueOf(copyOf(field.Interface())))
+		if field := c.In(row); field.Kind() == reflect.Pointer && !field.IsNil() {
+			field.Set(reflect.ValueOf(CopyOf(field.Interface())))
 		} else if c.tags != nil {
 			field.Set(reflect.AppendSlice(reflect.Zero(field.Type()), field))
 		}
 	}
 	for _, field := range t.lines {
-		if lines := field.in(row); lines.Len() > 0 {
+		if lines := field.In(row); lines.Len() > 0 {
 			lines.Set(reflect.AppendSlice(reflect.Zero(lines.Type()), lines))
 			for line := range pointersTo(lines) {
-				field.table.detach(line)
+				field.table.Detach(line)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package rows
+package importer
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 var (
@@ -26,7 +27,7 @@ type Written struct {
 
 // CanRevert reports whether TakeBack restores updated rows. An existing table can hold values that no field can.
 func (im *Importer) CanRevert() bool {
-	return !im.rows.isExisting()
+	return !im.rows.IsExisting()
 }
 
 // TakeBack restores the rows that an import has updated, and then deletes those that it has added. It returns their number, and why it
@@ -36,14 +37,14 @@ func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written)
 	for i, w := range written {
 		ids[i] = w.ID
 	}
-	if err := r.lockOnPostgres(ctx, tx, ids, "FOR UPDATE"); err != nil { // no row can begin to refer to them either
+	if err := r.LockForDeletion(ctx, tx, ids); err != nil {
 		return 0, nil, err
 	}
 	versions, err := im.ReadVersions(ctx, tx, ids)
 	if err != nil {
 		return 0, nil, err
 	}
-	visible, err := r.idsOf(ctx, tx, r.among(ids...))
+	visible, err := r.VisibleAmong(ctx, tx, ids)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -81,10 +82,10 @@ func (im *Importer) keepIfRefused(ctx context.Context, tx *sql.Tx, id string, ke
 }
 
 func (im *Importer) revert(ctx context.Context, tx *sql.Tx, w Written) error {
-	row := im.rows.newRow()
+	row := im.rows.NewRow()
 	return im.rows.Update(ctx, tx, w.ID, row, func() error {
-		for _, c := range keep(im.rows.written, func(c column) bool { return w.Before[c.db] != nil }) {
-			if c.in(row).SetZero(); json.Unmarshal(w.Before[c.db], c.in(row).Addr().Interface()) != nil {
+		for _, c := range rows.Keep(im.shape.Written, func(c rows.Column) bool { return w.Before[c.DB] != nil }) {
+			if c.In(row).SetZero(); json.Unmarshal(w.Before[c.DB], c.In(row).Addr().Interface()) != nil {
 				return actors.Reject("unreadable", im.Locale.Say(textKeptUnreadable))
 			}
 		}
@@ -92,27 +93,13 @@ func (im *Importer) revert(ctx context.Context, tx *sql.Tx, w Written) error {
 	})
 }
 
-// withoutUsed keeps the rows to which any row refers that is not among the others. That includes lines, and foreign keys with a cascade.
+// withoutUsed keeps the rows to which any row refers that is not among the others.
 func (im *Importer) withoutUsed(ctx context.Context, tx *sql.Tx, ids []string, kept map[string]string) ([]string, error) {
-	r := im.rows.unnarrowed()
-	referrers, err := r.readReferrers(ctx, tx, true)
-	if err != nil {
-		return nil, err
+	users, err := im.rows.FindUsed(ctx, tx, ids)
+	for id, table := range users {
+		kept[id] = im.Locale.Say(textKeptUsed, "{table}", im.Locale.LabelOf(table))
 	}
-	for count := 0; len(ids) > 0 && len(ids) != count; { // a kept row keeps those to which it refers
-		count = len(ids)
-		for _, by := range referrers {
-			used, err := r.idsOf(ctx, tx, r.usedBy(r.among(ids...), by, ids))
-			if err != nil {
-				return nil, err
-			}
-			for _, id := range used {
-				kept[id] = im.Locale.Say(textKeptUsed, "{table}", im.Locale.LabelOf(by.Table))
-			}
-			ids = slices.DeleteFunc(ids, func(id string) bool { return kept[id] != "" })
-		}
-	}
-	return ids, nil
+	return slices.DeleteFunc(ids, func(id string) bool { return users[id] != "" }), err
 }
 
 // deleteAdded deletes rows together, because they may refer to each other. If that is refused, it tries each.

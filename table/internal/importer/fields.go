@@ -1,4 +1,4 @@
-package rows
+package importer
 
 import (
 	"net/url"
@@ -7,12 +7,13 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/table/internal/tidy"
 )
 
-// ImportField is a field that a cell can fill. The cell of a reference has the label of the other row.
-type ImportField struct {
+// Field is a field that a cell can fill. The cell of a reference has the label of the other row.
+type Field struct {
 	Name, Label, Column string      // in JSON, for people, and in SQL
 	EnglishLabel        string      // is in the files that were exported before the program was translated
 	Kind                locale.Kind // of a reference, that of its label
@@ -33,29 +34,29 @@ type ImportField struct {
 }
 
 // WithKeys returns a reference whose cells have the primary keys of stored rows in place of labels.
-func (f ImportField) WithKeys() ImportField {
+func (f Field) WithKeys() Field {
 	f.HasKeys, f.Kind, f.IsFloat, f.RefersToOwnTable = true, locale.Text, false, false
 	return f
 }
 
 // Fields returns the fields that a cell can fill.
-func (im *Importer) Fields() []ImportField {
-	var fields []ImportField
+func (im *Importer) Fields() []Field {
+	var fields []Field
 	empty := url.Values{}
-	for _, c := range im.rows.written {
-		if c.isFile() || c.name == "-" || c.field.Tag.Get("form") == "server" {
+	for _, c := range im.shape.Written {
+		if c.IsFile() || c.Name == "-" || c.Field.Tag.Get("form") == "server" {
 			continue
 		}
-		f, shown := ImportField{Name: c.name, Column: c.db, Values: im.rows.def.Enums[c.name], keyType: c.keyType}, c
-		if source := im.rows.def.References[c.name]; source != nil {
-			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.rows.def.Name, im.rows.labelColumn(c)
-			f.IsTags, f.HasParent = c.hasTagIDs(), source.Parent != ""
+		f, shown := Field{Name: c.Name, Column: c.DB, Values: im.shape.Def.Enums[c.Name], keyType: c.KeyType}, c
+		if source := im.shape.Def.References[c.Name]; source != nil {
+			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.shape.Def.Name, im.rows.LabelColumn(c)
+			f.IsTags, f.HasParent = c.HasTagIDs(), source.Parent != ""
 		}
-		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.labelOf(shown), shown.valueType(), shown.is("export"), im.titlePart(c)
+		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.LabelOf(shown), shown.ValueType(), shown.Is("export"), im.titlePart(c)
 		if f.IsTags {
-			f.shown, f.Column, f.keyType = reflect.TypeFor[string](), c.name, c.tags.source.Key
+			f.shown, f.Column, f.keyType = reflect.TypeFor[string](), c.Name, im.shape.Def.References[c.Name].Key
 		}
-		f.EnglishLabel, f.ReadsPoint = im.rows.englishLabelOf(shown), c.field.Tag.Get("number") == "point"
+		f.EnglishLabel, f.ReadsPoint = im.rows.EnglishLabelOf(shown), c.Field.Tag.Get("number") == "point"
 		f.Kind, f.IsFloat = locale.KindOf(f.shown), reflect.Zero(f.shown).CanFloat()
 		if f.Kind == locale.Date {
 			readsDay, readsTime := im.canRead(f, "2027-03-04"), im.canRead(f, "2027-03-04 09:05")
@@ -74,7 +75,7 @@ func (im *Importer) Fields() []ImportField {
 }
 
 // canRead is CanRead that asks the label's type for a reference.
-func (im *Importer) canRead(f ImportField, entry string) bool {
+func (im *Importer) canRead(f Field, entry string) bool {
 	if f.IsReference {
 		return im.readLabel(reflect.New(f.shown), entry)
 	}
@@ -83,19 +84,19 @@ func (im *Importer) canRead(f ImportField, entry string) bool {
 
 // titlePart returns a number that orders the columns of the title, or 0 for another column. Of the expressions, it knows only the one
 // with which "lockstep generate --table" joins a first and a last name.
-func (im *Importer) titlePart(c column) int {
-	switch title := im.rows.title.db; {
-	case c.is("title"):
+func (im *Importer) titlePart(c rows.Column) int {
+	switch title := im.shape.Title.DB; {
+	case c.Is("title"):
 		return 1
 	case strings.HasPrefix(title, "concat_ws(' ', "):
-		return strings.Index(title, c.sql(im.rows.def.Alias)) + 1
+		return strings.Index(title, c.SQL(im.shape.Def.Alias)) + 1
 	}
 	return 0
 }
 
 // Title returns the label that a combobox shows for an entry of a field: $1,234.50 for 1234.5. It returns an entry that it cannot read as
 // it is. If the field has keys, it returns the id.
-func (im *Importer) Title(f ImportField, entry string) string {
+func (im *Importer) Title(f Field, entry string) string {
 	if f.HasKeys {
 		return f.keyType.IDOf(strings.TrimSpace(entry))
 	}

@@ -1,9 +1,10 @@
-package rows
+// Package importer gives an import the rows of a table: it describes the fields that a cell can fill, decodes entries as a form does,
+// compares them with the stored rows, finds taken values, writes rows and takes them back. It knows nothing of files and jobs.
+package importer
 
 import (
 	"context"
 	"database/sql"
-	"math"
 	"net/url"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -25,14 +27,16 @@ type Importer struct {
 
 	KnownColumns int // the result of CountColumns before the first version was read
 
-	rows   *Rows
+	rows   *rows.Rows
+	shape  rows.Shape
 	decode Decode
-	stored []storedColumn // nil until storedColumns has read them
+	stored []rows.StoredColumn // nil until storedColumns has read them
 }
 
-// Importer returns these rows for an import.
-func (r *Rows) Importer(decode Decode) *Importer {
-	return &Importer{Locale: r.locale, Dialect: r.dialect, rows: r, decode: decode}
+// New returns the importer into some rows.
+func New(into *rows.Rows, decode Decode) *Importer {
+	shape := into.Shape()
+	return &Importer{Locale: shape.Locale, Dialect: shape.Dialect, rows: into, shape: shape, decode: decode}
 }
 
 // ImportedRow is a result of Importer.Decode.
@@ -48,7 +52,7 @@ func (r ImportedRow) HasProblem(field string) bool {
 
 // unreadable returns the problems of entries that the form cannot read, and leaves out those of Validate.
 func (r ImportedRow) unreadable() []actors.Problem {
-	invalid := problemsOf(r.row)
+	invalid := rows.ProblemsOf(r.row)
 	return slices.DeleteFunc(slices.Clone(r.Problems), func(p actors.Problem) bool {
 		return slices.ContainsFunc(invalid, func(v actors.Problem) bool { return v.Field == p.Field && v.Code == p.Code })
 	})
@@ -67,32 +71,24 @@ func (im *Importer) CanRead(field, entry string) bool {
 
 // Display returns the value of a field that is no reference, as pages show it.
 func (im *Importer) Display(row ImportedRow, field string) string {
-	c, _ := im.rows.column(field)
-	return im.rows.display(c, row.row)
+	c, _ := im.rows.Column(field)
+	return im.rows.Display(c, row.row)
 }
 
 // Exported returns the head of the list's CSV.
 func (im *Importer) Exported() []string {
-	return im.labelsOf(im.rows.columnsWith("export"))
+	return im.labelsOf(im.rows.ColumnsWith("export"))
 }
 
 // Omitted returns the labels of the files and lines, which no cell can fill.
 func (im *Importer) Omitted() []string {
-	return im.labelsOf(im.omitted())
+	return im.labelsOf(im.rows.FilesAndLines())
 }
 
-func (im *Importer) omitted() []column {
-	columns := im.rows.fileColumns()
-	for _, lines := range im.rows.lines {
-		columns = append(columns, lines.column)
-	}
-	return columns
-}
-
-func (im *Importer) labelsOf(columns []column) []string {
+func (im *Importer) labelsOf(columns []rows.Column) []string {
 	var labels []string
 	for _, c := range columns {
-		labels = append(labels, im.rows.labelOf(c))
+		labels = append(labels, im.rows.LabelOf(c))
 	}
 	return labels
 }
@@ -100,18 +96,18 @@ func (im *Importer) labelsOf(columns []column) []string {
 // Decode cleans, decodes and validates entries, as the form that adds a row does. The entry of a reference is an id, and tags have one for each.
 func (im *Importer) Decode(entries url.Values) (ImportedRow, error) {
 	cleaned := url.Values{}
-	for _, c := range im.rows.columns {
-		switch text := entries.Get(c.name); {
-		case !entries.Has(c.name):
-		case text == "" && locale.KindOf(c.valueType()) == locale.YesNo: // a form sends nothing for an empty checkbox
-		case c.hasTagIDs():
-			if ids := slices.Compact(slices.Sorted(slices.Values(entries[c.name]))); text != "" {
-				cleaned[c.name] = ids
+	for _, c := range im.shape.Columns {
+		switch text := entries.Get(c.Name); {
+		case !entries.Has(c.Name):
+		case text == "" && locale.KindOf(c.ValueType()) == locale.YesNo: // a form sends nothing for an empty checkbox
+		case c.HasTagIDs():
+			if ids := slices.Compact(slices.Sorted(slices.Values(entries[c.Name]))); text != "" {
+				cleaned[c.Name] = ids
 			}
-		case c.is("utc"):
-			cleaned.Set(c.name, timeInUTC(text))
+		case c.Is("utc"):
+			cleaned.Set(c.Name, timeInUTC(text))
 		default:
-			cleaned.Set(c.name, c.cleaned(text))
+			cleaned.Set(c.Name, c.Cleaned(text))
 		}
 	}
 	row, problems, err := im.decode(cleaned, web.DecodeOptions{Language: im.Locale.Language, Translate: im.Locale.Translate})
@@ -119,7 +115,7 @@ func (im *Importer) Decode(entries url.Values) (ImportedRow, error) {
 }
 
 func (im *Importer) isOfOmitted(p actors.Problem) bool {
-	return slices.ContainsFunc(im.omitted(), func(c column) bool { return c.name == p.Field })
+	return slices.ContainsFunc(im.rows.FilesAndLines(), func(c rows.Column) bool { return c.Name == p.Field })
 }
 
 // timeInUTC converts a time that has an offset, such as 2027-03-04T09:05+02:00. It returns any other text as it is.
@@ -136,18 +132,11 @@ func timeInUTC(text string) string {
 
 // IsReference reports whether a field is among the References of the Def.
 func (im *Importer) IsReference(field string) bool {
-	_, isTags := im.rows.def.Tags[field]
-	return im.rows.def.References[field] != nil && !isTags
+	_, isTags := im.shape.Def.Tags[field]
+	return im.shape.Def.References[field] != nil && !isTags
 }
 
 // Choices returns the visible rows to which a reference can lead: all of them, or the one with an id.
-func (im *Importer) Choices(ctx context.Context, tx *sql.Tx, field, id string) ([]Choice, error) {
-	if im.rows.fault != nil {
-		return nil, im.rows.fault
-	}
-	lookup := Lookup{Scope: im.rows.scope, Limit: math.MaxInt32}
-	if id != "" {
-		lookup = lookupOf(im.rows.scope, id)
-	}
-	return im.rows.def.References[field].find(ctx, tx, im.rows.sight, lookup)
+func (im *Importer) Choices(ctx context.Context, tx *sql.Tx, field, id string) ([]rows.Choice, error) {
+	return im.rows.ChoicesOf(ctx, tx, field, id)
 }

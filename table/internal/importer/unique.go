@@ -1,4 +1,4 @@
-package rows
+package importer
 
 // An import must know before it writes which rows a unique index would refuse. The database computes the index's own expressions for
 // those rows, so the check also follows an index that you add or change.
@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/internal/sqldialect"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -53,28 +54,28 @@ type importIndex struct {
 	name      string
 	parts     []string
 	condition string
-	columns   []column
+	columns   []rows.Column
 	field     string
 }
 
 // UniqueValues returns what the rows would add to the table's unique indexes.
-func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, rows []ImportedRow) ([]UniqueValue, error) {
+func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, imported []ImportedRow) ([]UniqueValue, error) {
 	indexes, err := im.readIndexes(ctx, db)
 	if err != nil {
-		return nil, fmt.Errorf("read the indexes of %s: %w", im.rows.def.Name, err)
+		return nil, fmt.Errorf("read the indexes of %s: %w", im.shape.Def.Name, err)
 	}
 	var values []UniqueValue
 	for _, index := range indexes {
 		var positions []int
-		for i, row := range rows {
-			mayBeNull := func(c column) bool { return im.IsReference(c.name) && c.argument(row.row) == "" } // see emptyReference
+		for i, row := range imported {
+			mayBeNull := func(c rows.Column) bool { return im.IsReference(c.Name) && c.Argument(row.row) == "" } // the write may store NULL for it
 			if !slices.ContainsFunc(index.columns, row.lacksValue) && !slices.ContainsFunc(index.columns, mayBeNull) {
 				positions = append(positions, i)
 			}
 		}
 		for some := range slices.Chunk(positions, rowsPerUniqueQuery) {
-			err := im.uniqueQuery(index, rows, some).Each(ctx, db, "", func(result *sql.Rows) error {
-				v, err := index.scan(result, im.rows.keyType())
+			err := im.uniqueQuery(index, imported, some).Each(ctx, db, "", func(result *sql.Rows) error {
+				v, err := index.scan(result, im.shape.ID.KeyType)
 				if err == nil {
 					values = append(values, v)
 				}
@@ -82,7 +83,7 @@ func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, rows
 			})
 			if err != nil {
 				// The index still refuses a row when it is stored.
-				slog.WarnContext(ctx, "an import cannot check an index", "table", im.rows.def.Name, "index", index.name, "error", err)
+				slog.WarnContext(ctx, "an import cannot check an index", "table", im.shape.Def.Name, "index", index.name, "error", err)
 				break
 			}
 		}
@@ -102,8 +103,8 @@ func (im *Importer) KeyFields(ctx context.Context, db statement.Querier) (fields
 }
 
 // lacksValue reports whether a field is wrong, or whether Insert leaves its column to the database.
-func (r ImportedRow) lacksValue(c column) bool {
-	return r.HasProblem(c.name) || c.isLeftToDatabase(r.row)
+func (r ImportedRow) lacksValue(c rows.Column) bool {
+	return r.HasProblem(c.Name) || c.IsLeftToDatabase(r.row)
 }
 
 // readIndexes leaves out an index with a column that the database, Insert or the hook fills, such as the id.
@@ -116,11 +117,11 @@ func (im *Importer) readIndexes(ctx context.Context, db statement.Querier) ([]im
 	if err != nil {
 		return nil, err
 	}
-	definitions, err := ReadAll[definition](ctx, db, dialect.Choose(sqliteImportIndexes, postgresImportIndexes), im.rows.def.Name)
+	definitions, err := rows.ReadAll[definition](ctx, db, dialect.Choose(sqliteImportIndexes, postgresImportIndexes), im.shape.Def.Name)
 	if err != nil {
 		return nil, err
 	}
-	stored, err := readStoredColumns(ctx, db, im.rows.def.Name)
+	stored, err := rows.ReadStoredColumns(ctx, db, im.shape.Def.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -160,19 +161,19 @@ func parseImportIndex(name, definition string) importIndex {
 }
 
 // withColumns adds the columns that an index names, and reports whether a row has the values of all of them. The field is that of the last part.
-func (im *Importer) withColumns(index importIndex, stored []storedColumn) (importIndex, bool) {
-	written := keep(im.rows.written, func(c column) bool { return !c.isFile() && !c.hasTagIDs() && c.field.Tag.Get("form") != "server" })
+func (im *Importer) withColumns(index importIndex, stored []rows.StoredColumn) (importIndex, bool) {
+	written := rows.Keep(im.shape.Written, func(c rows.Column) bool { return !c.IsFile() && !c.HasTagIDs() && c.Field.Tag.Get("form") != "server" })
 	for _, token := range indexTokens.FindAllString(index.condition+" "+strings.Join(index.parts, " "), -1) {
 		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`[]")) }
-		if !slices.ContainsFunc(stored, func(c storedColumn) bool { return isNamed(c.Name) }) || isNamed(im.rows.scopeColumn) {
+		if !slices.ContainsFunc(stored, func(c rows.StoredColumn) bool { return isNamed(c.Name) }) || isNamed(im.shape.ScopeColumn) {
 			continue
 		}
-		i := slices.IndexFunc(written, func(c column) bool { return isNamed(c.db) })
+		i := slices.IndexFunc(written, func(c rows.Column) bool { return isNamed(c.DB) })
 		if i < 0 {
 			return index, false
 		}
-		index.field = written[i].name
-		if !slices.ContainsFunc(index.columns, func(c column) bool { return c.name == index.field }) {
+		index.field = written[i].Name
+		if !slices.ContainsFunc(index.columns, func(c rows.Column) bool { return c.Name == index.field }) {
 			index.columns = append(index.columns, written[i])
 		}
 	}
@@ -180,23 +181,23 @@ func (im *Importer) withColumns(index importIndex, stored []storedColumn) (impor
 }
 
 // uniqueQuery computes the entries of the rows at some positions, and looks for each in the table. An entry with NULL equals no other.
-func (im *Importer) uniqueQuery(index importIndex, rows []ImportedRow, positions []int) statement.Query {
+func (im *Importer) uniqueQuery(index importIndex, imported []ImportedRow, positions []int) statement.Query {
 	var q statement.Query
 	var names []string
 	var scope []any
-	if im.rows.scopeColumn != "" {
-		names, scope = []string{statement.Quote(im.rows.scopeColumn)}, []any{im.rows.scope}
+	if im.shape.ScopeColumn != "" {
+		names, scope = []string{statement.Quote(im.shape.ScopeColumn)}, []any{im.shape.Scope}
 	}
 	for _, c := range index.columns {
-		names = append(names, statement.Quote(c.db))
+		names = append(names, statement.Quote(c.DB))
 	}
 	// The first SELECT has no rows. It gives the names and the types of the table's columns to the others.
-	table := statement.Quote(im.rows.def.Name)
+	table := statement.Quote(im.shape.Def.Name)
 	selects := []string{"SELECT 0 AS imported_row, " + strings.Join(names, ", ") + " FROM " + table + " WHERE FALSE"}
 	for _, position := range positions {
 		values := slices.Clone(scope)
 		for _, c := range index.columns {
-			values = append(values, c.argument(rows[position].row))
+			values = append(values, c.Argument(imported[position].row))
 		}
 		selects = append(selects, fmt.Sprintf("SELECT %d, %s", position, strings.Trim(q.BindList(values), "()")))
 	}
@@ -209,12 +210,12 @@ func (im *Importer) uniqueQuery(index importIndex, rows []ImportedRow, positions
 		q.Where(name + " IS NOT NULL")
 	}
 	q.Select = fmt.Sprintf("imported_row, (SELECT coalesce(CAST(%s AS text), '') FROM %s WHERE (%s) AND %s LIMIT 1), %s",
-		statement.Quote(im.rows.id.db), table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
+		statement.Quote(im.shape.ID.DB), table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
 	q.From = fmt.Sprintf("(SELECT imported_row, %s FROM (%s) AS %s WHERE %s) AS imported_parts", strings.Join(parts, ", "), candidates, table, index.condition)
 	return q
 }
 
-func (index importIndex) scan(rows *sql.Rows, keyType statement.KeyType) (UniqueValue, error) {
+func (index importIndex) scan(result *sql.Rows, keyType statement.KeyType) (UniqueValue, error) {
 	v := UniqueValue{Field: index.field, IsKey: len(index.columns) == 1}
 	var holder sql.NullString
 	parts := make([]string, len(index.parts))
@@ -222,7 +223,7 @@ func (index importIndex) scan(rows *sql.Rows, keyType statement.KeyType) (Unique
 	for i := range parts {
 		targets = append(targets, &parts[i])
 	}
-	err := rows.Scan(targets...)
+	err := result.Scan(targets...)
 	v.IsTaken, v.Holder = holder.Valid, keyType.IDOf(holder.String)
 	v.Entry = fmt.Sprintf("%s %q", index.name, parts)
 	return v, err
