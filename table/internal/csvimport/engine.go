@@ -11,7 +11,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 
-	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 )
 
 const (
@@ -41,7 +42,7 @@ type Host interface {
 	Client() actors.Client
 	// Rows returns the table of an import, and the context of its user, in which its rows are stored. The error is
 	// actors.ErrUnauthorized if that user no longer has the right.
-	Rows(ctx context.Context, ref Ref) (context.Context, *rows.Importer, error)
+	Rows(ctx context.Context, ref Ref) (context.Context, *importer.Importer, error)
 	// Allows reports whether the context's user has a further right to the list of an import.
 	Allows(ctx context.Context, ref Ref, right Right) (bool, error)
 }
@@ -57,18 +58,18 @@ const (
 
 // Engine runs the imports of all lists. It is safe for concurrent use.
 type Engine struct {
-	db         *sql.DB
-	isPostgres bool
-	host       Host
-	job        *actors.JobType[Step]
-	turn       chan struct{} // on SQLite, it is full while an import writes or pauses
+	db       *sql.DB
+	database sqldialect.Dialect
+	host     Host
+	job      *actors.JobType[Step]
+	turn     chan struct{} // on SQLite, it is full while an import writes or pauses
 
 	writingRequests atomic.Int64
 }
 
 // New returns the engine of a program.
-func New(db *sql.DB, isPostgres bool, host Host) *Engine {
-	return &Engine{db: db, isPostgres: isPostgres, host: host, job: defineJob("import_rows"), turn: make(chan struct{}, 1)}
+func New(db *sql.DB, database sqldialect.Dialect, host Host) *Engine {
+	return &Engine{db: db, database: database, host: host, job: defineJob("import_rows"), turn: make(chan struct{}, 1)}
 }
 
 // defineJob gets a name that is stored with each job.
@@ -221,7 +222,7 @@ func (e *Engine) writeAtStep(ctx context.Context, imp Import, work func(context.
 // write calls work in a transaction. SQLite has one writer at a time, and a waiting connection only asks again now and then. So
 // imports take turns there, and leave a gap after each transaction.
 func (e *Engine) write(ctx context.Context, work func(context.Context, *sql.Tx) error) error {
-	if e.isPostgres {
+	if e.database == sqldialect.Postgres {
 		return e.host.Transact(ctx, work)
 	}
 	select {

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/locale"
-	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 // MaxRows limits a file. The limit of its size is a tag of the form.
@@ -29,13 +29,14 @@ const maxOddLines = 300
 
 // Upload copies a file into the database, matches its columns, and starts the check unless the user has to answer first. imp has the
 // Ref without an ID, the list, the presets, and the name and digest of the file. The error is a *csvfile.Refusal if the file is at fault.
-func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, content io.ReadSeeker) (id string, err error) {
+func (e *Engine) Upload(ctx context.Context, into *importer.Importer, imp Import, content io.ReadSeeker) (id string, err error) {
 	if err := e.checkOpenImports(ctx, into.Locale, imp.UserID); err != nil {
 		return "", err
 	}
 	fromStart := func() io.Reader { return &rewound{ReadSeeker: content} }
 	file, err := openFile(fromStart, into, csvfile.Choice{})
-	if err != nil {
+	needsEncoding := errors.Is(err, csvfile.ErrUnknownEncoding)
+	if err != nil && !needsEncoding {
 		return "", err
 	}
 	imp.ID, imp.State, imp.Uploaded = rand.Text(), Uploading, time.Now().UTC()
@@ -44,6 +45,9 @@ func (e *Engine) Upload(ctx context.Context, into *rows.Importer, imp Import, co
 	}
 	if err := e.saveFile(ctx, imp, fromStart()); err != nil {
 		return "", err
+	}
+	if needsEncoding {
+		return imp.ID, e.askWithoutRows(ctx, imp, file, "")
 	}
 	return imp.ID, e.divide(ctx, into, imp, file)
 }
@@ -78,7 +82,7 @@ func (e *Engine) checkOpenImports(ctx context.Context, l *locale.Locale, userID 
 	return nil
 }
 
-func openFile(content func() io.Reader, into *rows.Importer, chosen csvfile.Choice) (*csvfile.File, error) {
+func openFile(content func() io.Reader, into *importer.Importer, chosen csvfile.Choice) (*csvfile.File, error) {
 	file, err := csvfile.Open(content, headsOf(into), chosen)
 	switch l := into.Locale; {
 	case err != nil:
@@ -98,8 +102,10 @@ func (r run) readAgain(ctx context.Context) error {
 	imp := r.imp
 	file, err := openFile(r.storedFile(ctx, imp.ID), r.into, imp.choice())
 	if refusal, ok := errors.AsType[*csvfile.Refusal](err); ok {
-		imp.Format, imp.Survey, imp.Rows, imp.Refusal = file.Format, file.Survey, 0, refusal.In(r.into.Locale)
-		return r.moveTo(ctx, imp.in(Asking))
+		return r.askWithoutRows(ctx, imp, file, refusal.In(r.into.Locale))
+	}
+	if errors.Is(err, csvfile.ErrUnknownEncoding) {
+		return r.askWithoutRows(ctx, imp, file, "")
 	}
 	if err != nil {
 		return err
@@ -110,8 +116,14 @@ func (r run) readAgain(ctx context.Context) error {
 	return r.divide(ctx, r.into, imp, file)
 }
 
+// askWithoutRows waits for answers with which the file can be read. The refusal is "" if only its encoding is missing.
+func (e *Engine) askWithoutRows(ctx context.Context, imp Import, file *csvfile.File, refusal string) error {
+	imp.Format, imp.Survey, imp.Rows, imp.Refusal = file.Format, file.Survey, 0, refusal
+	return e.moveTo(ctx, imp.in(Asking))
+}
+
 // divide stores the records of a file in pieces, matches its columns, and moves the import to its first state.
-func (e *Engine) divide(ctx context.Context, into *rows.Importer, imp Import, file *csvfile.File) (err error) {
+func (e *Engine) divide(ctx context.Context, into *importer.Importer, imp Import, file *csvfile.File) (err error) {
 	before := imp.Columns
 	imp.Layout = Layout{
 		Format: file.Format, Survey: file.Survey, Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
@@ -197,7 +209,7 @@ func (imp Import) rowAbove(number int) int {
 }
 
 // isExport reports whether a file begins exactly as the list's export does.
-func isExport(file *csvfile.File, into *rows.Importer) bool {
+func isExport(file *csvfile.File, into *importer.Importer) bool {
 	hasSeparator := file.Separator == into.Dialect.Separator || file.Separator == csvfile.OneColumn
 	isSameHead := func(inFile, exported string) bool { return into.Dialect.Unguard(inFile) == exported }
 	return file.HasBOM && file.Encoding == csvfile.UTF8 && file.HeadRow == 1 && hasSeparator && slices.EqualFunc(file.Head, into.Exported(), isSameHead)
