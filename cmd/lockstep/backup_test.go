@@ -5,10 +5,12 @@ package main
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/testing/backuptest"
+	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -60,34 +62,43 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 	})
 }
 
-// The application passes its tests with this Lockstep. Its backups restore with the steps in upgrading.md, and after an update without them.
-func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testing.T) {
+// The starter of 0.5 has created a function on PostgreSQL that pg_restore cannot read. Its backups restore with the steps in upgrading.md,
+// and those after the first start of a later build without them.
+func TestU9_BackupOfTheStarterOf05Restores(t *testing.T) {
 	t.Parallel()
-	s := release05.copy(t)
-	s.run("go test -skip DaysPass") // that test runs with today's starter
-	shop := openProductShop(t, s, "postgres", emptyPostgres(t))
-	const warning = "pg_restore fails at the function has_words(text,text,text[])"
-	if out := s.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {
-		t.Errorf("doctor does not name the function:\n%s", out)
-	}
-	if out, err := shop.Try(shop.Backup + " && " + shop.Check); err == nil || !strings.Contains(out, "zero-length delimited identifier") {
+	shop := newProductShop(t, builtApplication.copy(t), "postgres", emptyPostgres(t))
+	must(t, manualtest.Files{"released.sql": readFile(t, "testdata/starter_of_05.sql")}.Write(shop.Folder))
+	shop.Run("psql -q -v ON_ERROR_STOP=1 -f released.sql shop && " + shop.Backup + " && cp backup.dump released.dump")
+	if out, err := shop.Try(shop.Check); err == nil || !strings.Contains(out, "zero-length delimited identifier") {
 		t.Errorf("the check of the backup ends with %v:\n%s", err, out)
 	}
-	list := backuptest.Command(t, backuptest.Page(t, "reference/upgrading.md"), "Applications of the starter of 0.5", "pg_restore")
-	shop.roundTrip(shop.Backup+" && "+list, shop.restoreWith("--use-list=backup.list"))
-
-	old := s.serve() // the updated program starts beside it
-	s.run("go tool lockstep update && rm bin/myapp && go build -o bin/myapp")
-	updated := s.serve()
-	chat := signIn(old.Site).Get("/")
-	signIn(updated.Site).Load("/").Form("main form").Fill("text", "Updated").Submit()
-	chat.WaitText("li", "ada Updated")
-	chat.Close()
-	old.stop()
-	updated.stop()
+	shop.Forget()
+	const warning = "pg_restore fails at the function has_words(text,text,text[])"
+	if out := shop.shell.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {
+		t.Errorf("doctor does not name the function:\n%s", out)
+	}
 	shop.roundTrip(shop.Backup, shop.restoreWith(""))
-	if out := s.run("bin/myapp admin doctor"); strings.Contains(out, warning) {
+	if out := shop.shell.run("bin/myapp admin doctor"); strings.Contains(out, warning) {
 		t.Errorf("doctor still names the function:\n%s", out)
+	}
+
+	steps := manualtest.Blocks(backuptest.Page(t, "reference/upgrading.md"))
+	list := slices.IndexFunc(steps, func(b manualtest.Block) bool { return strings.Contains(b.Code, "has_words(") })
+	if list < 0 {
+		t.Fatal("upgrading.md does not say how to restore a backup of 0.5")
+	}
+	shop.Run("mv released.dump backup.dump && " + steps[list].Code + shop.restoreWith("--use-list=backup.list"))
+	program := shop.shell.serve()
+	defer program.stop()
+	ada := signIn(program.Site)
+	if notes := ada.Load("/notes").Text("main"); !strings.Contains(notes, "Buy tea") {
+		t.Errorf("the notes are %q", notes)
+	}
+	if chat := ada.Load("/").Text("main"); !strings.Contains(chat, "ada Hello") {
+		t.Errorf("the chat is %q", chat)
+	}
+	if products := ada.Load("/products").Find("tbody th"); len(products) > 0 {
+		t.Errorf("there are %d products from after the backup", len(products))
 	}
 }
 
@@ -99,9 +110,15 @@ type productShop struct {
 	kept  []string // the products that a backup has, the newest first
 }
 
-func openProductShop(t *testing.T, s *shell, dialect, address string) *productShop {
+func newProductShop(t *testing.T, s *shell, dialect, address string) *productShop {
+	t.Helper()
 	s.t, s.env["DATABASE_URL"], s.env["SECRET_KEYS"] = t, address, strings.Repeat("k", 32)
-	shop := &productShop{Operator: backuptest.New(t, dialect, address), t: t, shell: s}
+	return &productShop{Operator: backuptest.New(t, dialect, address), t: t, shell: s}
+}
+
+// openProductShop also lets ada register.
+func openProductShop(t *testing.T, s *shell, dialect, address string) *productShop {
+	shop := newProductShop(t, s, dialect, address)
 	program := s.serve()
 	registerAndChat(program.Site, program.process).Close()
 	program.stop()

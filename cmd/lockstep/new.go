@@ -30,10 +30,10 @@ const (
 	startersFolder = "_starter"
 )
 
-// embedded has the files of an application, of its teams and of its aliases. The go command ignores a folder whose name begins with an
-// underscore, so their imports stay out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
+// embedded has the files of an application and of its teams. The go command ignores a folder whose name begins with an underscore, so
+// their imports stay out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
 //
-//go:embed all:_starter/myapp all:_starter/teams all:_starter/aliases
+//go:embed all:_starter/myapp all:_starter/teams
 var embedded embed.FS
 
 func starterFiles() fs.FS {

@@ -24,8 +24,6 @@ import (
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 
-	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
@@ -106,57 +104,6 @@ func (s *shell) buildTests(patterns string) []string {
 // testsOf returns the command that runs what buildTests has linked for a folder.
 func testsOf(folder string) string {
 	return "cd " + folder + " && ./tests.bin"
-}
-
-// An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
-// Those of later releases are in update_test.go, and an ordinary run takes only them.
-func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
-	seedtest.Slow(t)
-	t.Parallel()
-	t.Run("0.3", func(t *testing.T) {
-		t.Parallel()
-		s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
-		s.followUpgrading("0.3")
-		must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
-		s.run("go test -c -o bin/tests && bin/tests")
-		t.Run("PostgreSQL", func(t *testing.T) {
-			s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-			s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
-		})
-	})
-	// The changes make it pass the tests of the same faults in the starter of 0.6, whose code is in package main too.
-	t.Run("0.4", func(t *testing.T) {
-		t.Parallel()
-		s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
-		s.followUpgrading("0.4")
-		later := filepath.Join(releasetest.Tree(t, releasetest.Release06), "cmd/lockstep", startersFolder)
-		must(t, os.CopyFS(s.dir, os.DirFS(filepath.Join(later, "checks"))))
-		expiry := strings.ReplaceAll(readFile(t, later, "myapp/expiry_test.go"), "livePath()", `"/notes"`)
-		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(expiry), 0o666))
-		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|SMTP|DeployedSite|DaysPass'")
-	})
-}
-
-// earlierStarter makes an application of a release's starter, and runs its tests.
-func earlierStarter(t *testing.T, folder string) *shell {
-	s := newShell(t)
-	must(t, os.CopyFS(s.dir, os.DirFS(folder)))
-	files, err := applicationFiles("example.com/myapp", origin{checkout: s.checkout})
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(s.dir, "go.mod"), files["go.mod"], 0o666))
-	s.run("go mod tidy && go test")
-	return s
-}
-
-// followUpgrading applies the changes that the pages on upgrades have for a release.
-func (s *shell) followUpgrading(release string) {
-	pages := readFile(s.t, "../../docs/reference/upgrading.md") + readFile(s.t, "../../docs/reference/upgrading-older.md")
-	_, section, found := strings.Cut(pages, "\n## Programs of "+release+"\n")
-	if !found {
-		s.t.Fatalf("the manual has no section on programs of %s", release)
-	}
-	section, _, _ = strings.Cut(section, "\n## ")
-	must(s.t, manualtest.Follow(s.dir, section))
 }
 
 // emptyPostgres returns the address of a new database, or skips the test.

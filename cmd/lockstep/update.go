@@ -23,6 +23,9 @@ func runUpdate(ctx context.Context, args []string, stdout io.Writer) error {
 	if folder := strings.TrimSpace(string(found)); folder != "" {
 		installed, err := starter.LoadSet(os.DirFS(filepath.Join(folder, "cmd/lockstep", startersFolder)))
 		if err != nil || !installed.Equal(today) {
+			if err := update.CheckRelease(".", today); err != nil { // the upgrade alone would not help
+				return err
+			}
 			return errors.New(`this program has another starter than the Lockstep in go.mod: upgrade that, and run "go tool lockstep update"`)
 		}
 	}

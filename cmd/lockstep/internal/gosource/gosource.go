@@ -38,7 +38,7 @@ func FunctionName(function *ast.FuncDecl) string {
 		return function.Name.Name
 	}
 	receiver := strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")
-	if receiver == "app" { // the name of that type in the starters up to 0.6
+	if receiver == "app" { // an alias in internal/site/oldnames.go, which the update of 0.7 has left in older applications
 		receiver = "App"
 	}
 	return receiver + "." + function.Name.Name

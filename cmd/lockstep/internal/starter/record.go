@@ -3,7 +3,6 @@ package starter
 import (
 	"archive/zip"
 	"bytes"
-	_ "embed"
 	"encoding/json"
 	"errors"
 	"io/fs"
@@ -24,13 +23,8 @@ const (
 	filesFolder   = "files"
 )
 
-// release05 is the record that applications of 0.5 lack. It never changes.
-//
-//go:embed release05.record
-var release05 []byte
-
-// ErrUnknown means that an application has no record, and is not one of 0.5.
-var ErrUnknown = errors.New("this application has neither the file " + RecordFile + " nor the files of the starter of 0.5")
+// ErrUnknown means that an application has no record.
+var ErrUnknown = errors.New("this application lacks the file " + RecordFile)
 
 // Record returns the content of the starter's record. It has no times, so the same update on two branches makes no conflict.
 func (s Starter) Record() ([]byte, error) {
@@ -64,20 +58,14 @@ func Archive(entries map[string][]byte) ([]byte, error) {
 	return record.Bytes(), nil
 }
 
-// Of returns the starter that an application has got: that of its record, or else that of 0.5, or else ErrUnknown.
+// Of returns the starter that an application has got. Without a record, it returns ErrUnknown.
 func Of(application fs.FS) (Starter, error) {
 	s, err := readRecord(application, RecordFile)
-	switch {
-	case !errors.Is(err, fs.ErrNotExist):
-		return s, err
-	case isOfRelease05(application):
-		return OfRelease05()
+	if errors.Is(err, fs.ErrNotExist) {
+		return Starter{}, ErrUnknown
 	}
-	return Starter{}, ErrUnknown
+	return s, err
 }
-
-// OfRelease05 returns the starter of 0.5.
-func OfRelease05() (Starter, error) { return ParseRecord(release05) }
 
 // readRecord returns fs.ErrNotExist only if the record itself is missing, and not if it lacks an entry.
 func readRecord(application fs.FS, name string) (Starter, error) {
@@ -90,22 +78,6 @@ func readRecord(application fs.FS, name string) (Starter, error) {
 		return Starter{}, errors.New(name + " is damaged, so restore it from the history of Git: " + err.Error())
 	}
 	return s, nil
-}
-
-// isOfRelease05 reports whether an application has most of some files that no earlier starter had. Its developer may have renamed a few.
-func isOfRelease05(application fs.FS) bool {
-	signs := []string{"asset.go", "feature.go", "link.go", "navigation.go", "session.go", "signin.go", "internal/ui/field.templ"}
-	return countExisting(application, signs) > len(signs)/2
-}
-
-func countExisting(application fs.FS, names []string) int {
-	found := 0
-	for _, name := range names {
-		if _, err := fs.Stat(application, name); err == nil {
-			found++
-		}
-	}
-	return found
 }
 
 // ParseRecord returns the starter in the content of a record.

@@ -5,7 +5,7 @@
 //	record, err := today.Record() // the content of the application's RecordFile
 //
 // An application keeps the starter that it has got in one file, its record. "lockstep update" compares that with today's starter, so it
-// needs neither a version number nor a download. The files of teams and the aliases are further starters, each with a record of its own.
+// needs neither a version number nor a download. The files of teams are a second starter, with a record of its own.
 package starter
 
 import (
@@ -26,11 +26,14 @@ const (
 	Module = "example.com/" + Name
 )
 
-// SiteFolder has package site. The starters up to 0.6 have its files in the main folder.
+// SiteFolder has package site.
 const SiteFolder = "internal/site"
 
-// revision orders the starters, so that an update never goes back. A test says when to raise it. The starter of 0.5 has revision 0.
-const revision = 17
+// revision orders the starters, so that an update never goes back. A test says when to raise it.
+const revision = 18
+
+// oldestRevision is that of release 0.7. An application with an earlier one updates through that release.
+const oldestRevision = 17
 
 // requires has the versions with which the starter is tested, of the modules that it imports. The next version of go-mail needs a later
 // Go than Lockstep does, and that of goose raises modernc.org/libc beyond the version that the SQLite driver asks for.
@@ -55,13 +58,14 @@ type Starter struct {
 	Revision int               `json:"revision"`
 	Files    map[string][]byte `json:"-"`        // by their paths with slashes, without the code of templates
 	Requires map[string]string `json:"requires"` // versions by module path
-	Repairs  []Repair          `json:"repairs"`  // all that it has got since 0.5, the oldest first
+	Repairs  []Repair          `json:"repairs"`  // the oldest first
+	Oldest   int               `json:"-"`        // the first revision that an update to this starter can begin at
 }
 
 // Load returns today's starter, whose folder is files.
 func Load(files fs.FS) (Starter, error) {
 	contents, err := readFiles(files)
-	return Starter{Revision: revision, Files: contents, Requires: requires, Repairs: repairs}, err
+	return Starter{Revision: revision, Files: contents, Requires: requires, Repairs: repairs, Oldest: oldestRevision}, err
 }
 
 func readFiles(files fs.FS) (map[string][]byte, error) {

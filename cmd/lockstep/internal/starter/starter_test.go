@@ -13,8 +13,6 @@ import (
 	"testing"
 	"testing/fstest"
 	"time"
-
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 func load(t *testing.T, checkout string) Starter {
@@ -39,35 +37,19 @@ func loadSet(t *testing.T) Set {
 	return set
 }
 
-// joinAll returns the files and repairs of all starters. It fails the test if two have a file of the same name.
+// joinAll returns the files and repairs of both starters. It fails the test if they have a file of the same name.
 func joinAll(t *testing.T) Starter {
 	t.Helper()
 	set := loadSet(t)
 	all := set.Main
-	for _, other := range []Starter{set.Teams, set.Aliases} {
-		for name, content := range other.Files {
-			if all.Files[name] != nil {
-				t.Errorf("two starters have %s", name)
-			}
-			all.Files[name] = content
+	for name, content := range set.Teams.Files {
+		if all.Files[name] != nil {
+			t.Errorf("both starters have %s", name)
 		}
-		all.Repairs = slices.Concat(all.Repairs, other.Repairs)
+		all.Files[name] = content
 	}
+	all.Repairs = slices.Concat(all.Repairs, set.Teams.Repairs)
 	return all
-}
-
-func TestApplicationOf05GetsTheStarterOfThatRelease(t *testing.T) {
-	release := releasetest.Tree(t, releasetest.Release05)
-	carried, err := Of(os.DirFS(folderIn(release)))
-	if err != nil || !maps.EqualFunc(carried.Files, load(t, release).Files, bytes.Equal) {
-		t.Errorf("the files differ; the error is %v", err)
-	}
-}
-
-func TestEarlierStarterIsNotTakenForThatOf05(t *testing.T) {
-	if _, err := Of(os.DirFS(folderIn(releasetest.Tree(t, releasetest.Release04)))); !errors.Is(err, ErrUnknown) {
-		t.Errorf("the error is %v", err)
-	}
 }
 
 func TestRecordHasTheWholeStarterAndAlwaysTheSameBytes(t *testing.T) {
@@ -88,7 +70,7 @@ func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(co
 var revisions = []string{
 	"f72e9da8e27d", "9dd403a0bad6", "5693d008f954", "b0bd11bba323", "957f7b537113", "01e69f343b20", "17683700330f", "5dc849c04da6",
 	"eee4006f7f2c", "5dde609b452c", "99138fd284f2", "1c76cfb1bc2c", "86b46fdec3fc", "f14ee365eac3", "6618fff6c726", "ba01157f15e0",
-	"89dc1742cb82",
+	"89dc1742cb82", "1be260a002c0",
 }
 
 func TestChangedStarterHasANewRevision(t *testing.T) {
@@ -99,24 +81,16 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 }
 
 // teamsRevisions has the digest of each revision of the files of teams, from 1.
-var teamsRevisions = []string{"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a", "e9fb9d2d62c3", "dd09d4a4dda1", "652198519dcd", "89ac8a990a0b", "9221338a9185"}
+var teamsRevisions = []string{
+	"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a", "e9fb9d2d62c3", "dd09d4a4dda1", "652198519dcd",
+	"89ac8a990a0b", "9221338a9185", "1374312faa65",
+}
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {
 	today := loadSet(t).Teams
 	got := digest(fmt.Append(nil, today.Files, today.Repairs))
 	if len(teamsRevisions) != teamsRevision || teamsRevisions[teamsRevision-1] != got {
 		t.Errorf("teams have changed: raise teamsRevision, and append %q to teamsRevisions. Does the change belong into teamsRepairs?", got)
-	}
-}
-
-// aliasesRevisions has the digest of each revision of the aliases, from 1.
-var aliasesRevisions = []string{"d88c29ea46ad", "9c038790bd10", "5c28cca6067f"}
-
-func TestChangedAliasesHaveANewRevision(t *testing.T) {
-	today := loadSet(t).Aliases
-	got := digest(fmt.Append(nil, today.Files, today.Repairs))
-	if len(aliasesRevisions) != aliasesRevision || aliasesRevisions[aliasesRevision-1] != got {
-		t.Errorf("the aliases have changed: raise aliasesRevision, and append %q to aliasesRevisions. Is the change a repair?", got)
 	}
 }
 

@@ -1,7 +1,6 @@
 package update
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,35 +16,12 @@ type file struct {
 
 func (app *application) path(name string) string { return filepath.Join(app.folder, name) }
 
-// has, read and regularFiles see the application after its move.
 func (app *application) has(name string) bool {
-	if content, isMoved := app.moved[name]; isMoved {
-		return content != nil
-	}
 	_, err := os.Lstat(app.path(name))
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-func (app *application) read(name string) ([]byte, error) {
-	content, isMoved := app.moved[name]
-	switch {
-	case !isMoved:
-		return os.ReadFile(app.path(name))
-	case content == nil:
-		return nil, fs.ErrNotExist
-	}
-	return content, nil
-}
-
-func (app *application) regularFiles(ctx context.Context) (map[string]bool, error) {
-	files, err := app.git.regularFiles(ctx)
-	for name, content := range app.moved {
-		if files[name] = true; content == nil {
-			delete(files, name)
-		}
-	}
-	return files, err
-}
+func (app *application) read(name string) ([]byte, error) { return os.ReadFile(app.path(name)) }
 
 // write stores all files or none. It follows no link out of the application's folder.
 func (app *application) write(files []file) (err error) {

@@ -71,25 +71,12 @@ func (r repository) commitsOf(ctx context.Context, name string) ([]string, error
 
 // filesWithMarkers returns the files that have a conflict of an update.
 func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
-	return r.filesThatMatch(ctx, "^>>>>>>> ("+newLabel+"|"+merge.NextLabel+")", ".", ":!vendor")
-}
-
-// filesThatMatch returns the files among some paths in which a line matches an extended regular expression.
-func (r repository) filesThatMatch(ctx context.Context, pattern string, paths ...string) ([]string, error) {
-	names, err := r.run(ctx, nil, append([]string{"grep", "--files-with-matches", "--no-color", "-z", "-E", "-e", pattern, "--"}, paths...)...)
+	pattern := "^>>>>>>> (" + newLabel + "|" + merge.NextLabel + ")"
+	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-E", "-e", pattern, "--", ".", ":!vendor")
 	if exitCode(err) == 1 {
 		return nil, nil
 	}
 	return strings.Split(strings.TrimSuffix(names, "\x00"), "\x00"), err
-}
-
-// ignoredAmong returns the names that a rule of Git ignores. The files need not exist.
-func (r repository) ignoredAmong(ctx context.Context, names []string) ([]string, error) {
-	ignored, err := r.run(ctx, []byte(strings.Join(names, "\x00")), "check-ignore", "--no-index", "-z", "--stdin")
-	if exitCode(err) == 1 {
-		return nil, nil
-	}
-	return strings.Split(strings.TrimSuffix(ignored, "\x00"), "\x00"), err
 }
 
 // mergeFile is the three-way merge of Git.
@@ -113,26 +100,6 @@ func (r repository) mergeFile(ctx context.Context, v versions) (content []byte, 
 		return []byte(result), false, nil
 	}
 	return []byte(result), true, err
-}
-
-// diff returns the changes between two versions of a file, in Git's format.
-func diff(ctx context.Context, name string, old, own []byte) (text string, err error) {
-	scratch, err := os.MkdirTemp("", "lockstep-update-")
-	if err != nil {
-		return "", err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-
-	before, after := file{"starter/" + name, old}, file{"yours/" + name, append([]byte{}, own...)}
-	if err := (&application{folder: scratch}).write([]file{before, after}); err != nil {
-		return "", err
-	}
-	text, err = repository{scratch}.run(ctx, nil,
-		"diff", "--no-index", "--no-color", "--no-ext-diff", "--no-prefix", "--text", "--", before.name, after.name)
-	if exitCode(err) == 1 && text != "" { // the files differ
-		return text, nil
-	}
-	return text, err
 }
 
 // stage puts the update into the index as "git merge" would. So a commit or an undo cannot separate the record from the files, Git refuses

@@ -3,13 +3,12 @@ package update
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
-// part is a starter that the application has: the main one, that of teams, or the aliases.
+// part is a starter that the application has: the main one, or that of teams.
 type part struct {
 	name       string // as a sentence has it
 	recordFile string
@@ -27,7 +26,7 @@ func (app *application) parts(today starter.Set) ([]part, error) {
 	files := os.DirFS(app.folder)
 	main, err := starter.Of(files)
 	if errors.Is(err, starter.ErrUnknown) {
-		return nil, fmt.Errorf("%w: if it comes from an earlier starter, follow Lockstep's docs/reference/upgrading.md", err)
+		return nil, fmt.Errorf(`%w: restore it from the last commit that has it, which "git log -- %s" helps to find`, err, starter.RecordFile)
 	}
 	if err != nil {
 		return nil, err
@@ -41,12 +40,6 @@ func (app *application) parts(today starter.Set) ([]part, error) {
 	case errors.Is(err, starter.ErrLostTeamsRecord):
 		return nil, fmt.Errorf("%w, so they would miss their repairs: restore it as Lockstep's docs/reference/update.md says", err)
 	case !errors.Is(err, starter.ErrNoTeams):
-		return nil, err
-	}
-
-	if aliases, err := starter.AliasesOf(files); err == nil {
-		parts = append(parts, aliasesPart(aliases, today.Aliases))
-	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 

@@ -11,7 +11,7 @@ import (
 // teamsOf returns a version of teams with the files by which they are recognized, and with the file "members".
 func teamsOf(revision int, members string) starter.Starter {
 	return starter.Starter{Revision: revision, Files: map[string][]byte{
-		"team.go": []byte("package app\n"), "migrations/20260101000000_teams.sql": []byte(plain), "members": []byte(members),
+		starter.SiteFolder + "/team.go": []byte("package app\n"), "migrations/20260101000000_teams.sql": []byte(plain), "members": []byte(members),
 	}}
 }
 
@@ -57,7 +57,7 @@ func TestFilesOfTeamsGetTheirRepairs(t *testing.T) {
 }
 
 func TestApplicationWithoutTeamsGetsNothingOfThem(t *testing.T) {
-	p := newProject(t, starterOf(nil), texts{"team.go": "package app // the developer's\n"})
+	p := newProject(t, starterOf(nil), texts{starter.SiteFolder + "/team.go": "package app // the developer's\n"})
 	p.teams = laterTeams()
 	p.changesNothing(starterOf(nil), "", "up to date")
 	if out := p.update(starterOf(texts{"f": plain}), "", "OK"); strings.Contains(out, "team") {

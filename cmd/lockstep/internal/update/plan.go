@@ -17,11 +17,8 @@ type plan struct {
 	changes   []change
 	requires  []string // arguments for "go get"
 	repairs   []starter.Repair
-	isFirst   bool   // the application has no record yet
 	parts     []part // for the records
 	resources resourcePlan
-	engine    engineReport
-	move      move
 }
 
 // outcome is the word with which the output names a change.
@@ -50,7 +47,6 @@ type change struct {
 	outcome outcome
 	reason  string
 	writes  []file // the file itself, and the code of a template
-	edits   string // a diff of the developer's edits, if the file loses them
 }
 
 // planner has the rendered files of the records and of today's starters.
@@ -61,8 +57,8 @@ type planner struct {
 	places    map[string]string // of migrations, by their paths in the starter
 }
 
-func (app *application) plan(ctx context.Context, parts []part, m move) (plan, error) {
-	tracked, err := app.regularFiles(ctx)
+func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
+	tracked, err := app.git.regularFiles(ctx)
 	if err != nil {
 		return plan{}, err
 	}
@@ -72,7 +68,7 @@ func (app *application) plan(ctx context.Context, parts []part, m move) (plan, e
 	}
 	module := app.goMod.Module.Mod.Path
 	pl := planner{app: app, old: map[string][]byte{}, next: map[string][]byte{}, tracked: tracked, places: places}
-	p := plan{parts: parts, move: m, isFirst: !app.has(starter.RecordFile)}
+	p := plan{parts: parts}
 	for _, part := range parts {
 		maps.Copy(pl.old, part.old.Render(module))
 		maps.Copy(pl.next, part.today.Render(module))
@@ -85,9 +81,6 @@ func (app *application) plan(ctx context.Context, parts []part, m move) (plan, e
 	all := maps.Clone(pl.old)
 	maps.Copy(all, pl.next)
 	for _, source := range slices.Sorted(maps.Keys(all)) {
-		if m.happens() && exampleOf(source) != "" { // the application keeps its own in package site
-			continue
-		}
 		c, err := pl.planFile(ctx, source)
 		if err != nil {
 			return plan{}, fmt.Errorf("nothing has changed, because %s cannot be merged: %w", source, err)
@@ -96,12 +89,6 @@ func (app *application) plan(ctx context.Context, parts []part, m move) (plan, e
 			p.changes = append(p.changes, c)
 		}
 	}
-	oldNames, err := pl.planOldNames(m.happens())
-	if err != nil {
-		return plan{}, fmt.Errorf("nothing has changed, because %s cannot be written: %w", oldNamesFile, err)
-	}
-	p.changes = append(p.changes, oldNames...)
-	p.engine = pl.reportEngine(p.changes)
 	return p, nil
 }
 
@@ -170,8 +157,6 @@ func (pl planner) combine(ctx context.Context, c change) (change, error) {
 		return c.write(updated, starter.WithLineEndsOf(c.own, c.next)), nil
 	case bytes.Equal(own, c.next):
 		return c, nil
-	case pl.isReplacedByLibrary(c.source):
-		return pl.dropEdits(ctx, c)
 	case slices.ContainsFunc([][]byte{c.old, own, c.next}, starter.IsBinary):
 		c.outcome, c.reason = conflict, "it is not a text in UTF-8, so it stays as it is"
 		return c, nil
@@ -213,10 +198,9 @@ func (c change) write(o outcome, content []byte) change {
 	return c
 }
 
-// files returns all that the plan and a move write. The records are last, so that a killed command leaves no application that seems updated.
-func (p plan) files(moved map[string][]byte) ([]file, error) {
+// files returns all that the plan writes. The records are last, so that a killed command leaves no application that seems updated.
+func (p plan) files() ([]file, error) {
 	contents := map[string][]byte{}
-	maps.Copy(contents, moved)
 	for _, c := range p.changes {
 		for _, f := range c.writes {
 			contents[f.name] = f.content
@@ -231,16 +215,10 @@ func (p plan) files(moved map[string][]byte) ([]file, error) {
 		}
 	}
 	files = slices.Concat(files, removals, p.resources.records)
-	if len(p.engine.dropped) > 0 {
-		files = append(files, file{editsFile, p.engine.edits})
-	}
 	for _, part := range p.parts {
 		record, err := part.today.Record()
 		if err != nil {
 			return nil, err
-		}
-		if part.recordFile == starter.AliasesRecordFile && len(part.today.Files) == 0 { // the developer has deleted all of them
-			record = nil
 		}
 		files = append(files, file{part.recordFile, record})
 	}

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
 const (
@@ -21,15 +19,12 @@ const (
 )
 
 func (p plan) String() string {
-	return p.listChanges() + p.resources.String() + p.listRepairs() + p.engine.String() + p.move.String()
+	return p.listChanges() + p.resources.String() + p.listRepairs()
 }
 
 // listChanges returns a line for each file and each requirement.
 func (p plan) listChanges() string {
 	var b strings.Builder
-	if p.isFirst {
-		fmt.Fprintf(&b, "The application has no file %s yet, so the update begins at the starter of 0.5, and creates that file.\n\n", starter.RecordFile)
-	}
 	for _, c := range p.changes {
 		fmt.Fprintf(&b, "%-9s %s", c.outcome, c.name)
 		if c.reason != "" {

@@ -26,7 +26,7 @@ func (app *application) planResources(ctx context.Context) (resourcePlan, error)
 	if err != nil {
 		return resourcePlan{}, err
 	}
-	tracked, err := app.regularFiles(ctx)
+	tracked, err := app.git.regularFiles(ctx)
 	if err != nil {
 		return resourcePlan{}, err
 	}

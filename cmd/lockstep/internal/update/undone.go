@@ -3,25 +3,18 @@ package update
 import (
 	"bytes"
 	"context"
-	"path"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
-// A record says which starter the files have, but Git can take the files back without it. "git clean -f" leaves the new folder of the first
-// record, and "git restore *" skips that folder. So the command checks the record against the files, with the help of the one before it.
+// A record says which starter the files have, but Git can take the files back without it: "git restore *" skips the record's folder.
+// So the command checks the record against the files, with the help of the one before it.
 
 // startOf returns the starter at which the files of a part are: that of its record, or the previous one if they lack the last update.
 func (app *application) startOf(ctx context.Context, p part) (start starter.Starter, isUndone bool, err error) {
 	previous, found, err := app.previousStarter(ctx, p)
 	if err != nil || !found {
 		return p.old, false, err
-	}
-	if isFlat(previous, p.old) {
-		if app.hasMostCodeOf(previous) {
-			return previous, true, nil
-		}
-		return p.old, false, nil
 	}
 	if isUndone, err = app.lacksChanges(ctx, previous, p.old); !isUndone {
 		return p.old, false, err
@@ -34,26 +27,8 @@ func (app *application) startOf(ctx context.Context, p part) (start starter.Star
 	return previous, true, nil
 }
 
-// hasMostCodeOf reports whether the main folder has most of the code that a flat starter has there.
-func (app *application) hasMostCodeOf(flat starter.Starter) bool {
-	balance := 0
-	for name := range flat.Files {
-		switch {
-		case path.Dir(name) != "." || !isCode(name) || isTest(name):
-		case app.has(name):
-			balance++
-		default:
-			balance--
-		}
-	}
-	return balance > 0
-}
-
-// previousStarter returns the starter that a part had before its record was last replaced.
+// previousStarter returns the starter that a part had before its record was last replaced, unless no update can begin at that one.
 func (app *application) previousStarter(ctx context.Context, p part) (s starter.Starter, found bool, err error) {
-	if !app.has(p.recordFile) {
-		return s, false, nil
-	}
 	commits, err := app.git.commitsOf(ctx, p.recordFile)
 	if err != nil {
 		return s, false, err
@@ -61,20 +36,16 @@ func (app *application) previousStarter(ctx context.Context, p part) (s starter.
 	for _, commit := range commits {
 		record, _ := app.git.run(ctx, nil, "cat-file", "blob", commit+":./"+p.recordFile) // the commit may have deleted it
 		if s, err := starter.ParseRecord([]byte(record)); err == nil && s.Revision < p.old.Revision {
-			return s, true, nil
+			return s, s.Revision >= p.today.Oldest, nil
 		}
 	}
-	if p.recordFile != starter.RecordFile {
-		return s, false, nil
-	}
-	s, err = starter.OfRelease05() // if the application is later, its files have all changes since
-	return s, err == nil, err
+	return s, false, nil
 }
 
 // lacksChanges reports whether more than three quarters of the files lack the changes between two starters. A single file is no evidence,
 // because the developer may have refused its change. Nor are conflicts, or tests, from which one edit can remove the same change many times.
 func (app *application) lacksChanges(ctx context.Context, from, to starter.Starter) (bool, error) {
-	tracked, err := app.regularFiles(ctx)
+	tracked, err := app.git.regularFiles(ctx)
 	if err != nil {
 		return false, err
 	}

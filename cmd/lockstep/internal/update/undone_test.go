@@ -1,8 +1,6 @@
 package update
 
 import (
-	"io/fs"
-	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
@@ -39,22 +37,16 @@ func TestUpdateThatWasUndoneWithoutItsRecordIsRepeated(t *testing.T) {
 	}
 }
 
-// An application of 0.5 has no record, so Git does not know the folder of its first one.
-func TestFirstRecordThatCleanHasLeftIsNoticed(t *testing.T) {
-	released, err := starter.OfRelease05()
+// The files of 0.6 have other places and other code, so they are no evidence of an undo.
+func TestRecordInTheHistoryThatIsTooOldIsNotComparedWithTheFiles(t *testing.T) {
+	old, released := twoStarters()
+	record, err := released.Record()
 	must(t, err)
-	today, err := starter.OfRelease05()
-	must(t, err)
-	today.Revision++
-	for _, name := range []string{"Makefile", "Dockerfile"} {
-		today.Files[name] = append(today.Files[name], "# repaired\n"...)
-	}
-	record, err := today.Record()
-	must(t, err)
-	p := newProject(t, released, texts{starter.RecordFile: ""})
+	p := newProject(t, old, nil)
 	p.write(texts{starter.RecordFile: string(record)})
-	p.git("clean -f")
-	p.changesNothing(today, "--dry-run", "records an update that most files lack", "updated   Makefile")
+	p.commit()
+	released.Oldest = released.Revision
+	p.changesNothing(released, "", "up to date")
 }
 
 func TestChangeThatTheDeveloperHasTakenBackStaysAway(t *testing.T) {
@@ -68,25 +60,4 @@ func TestChangeThatTheDeveloperHasTakenBackStaysAway(t *testing.T) {
 	p.write(refused)
 	p.commit()
 	p.changesNothing(today, "", "up to date")
-}
-
-func TestMigrationsThatWereNeverAppliedAreNamedFirst(t *testing.T) {
-	misnamed := strings.Fields("000_a.sql 20270104000000-add-color.sql 901-a 901.sql 901_a.SQL 901_a.slq 901_a.sql.txt 901_a.txt add_link.sql old/901_a.sql")
-	own := texts{}
-	for _, name := range append(strings.Fields("README.md 901_a.sql~ 901_a.sql.orig 001_b.sql 1799000000000000000_c.sql _draft.sql _old/a.sql"), misnamed...) {
-		own["migrations/"+name] = plain
-	}
-	old, today := twoStarters()
-	p := newProject(t, old, own)
-	for _, args := range []string{"--dry-run", ""} {
-		first, _, _ := strings.Cut(p.update(today, args, "OK"), "\n\n")
-		if !strings.Contains(first, ":\n  migrations/"+strings.Join(misnamed, "\n  migrations/")+"\nTo apply one, rename") {
-			t.Errorf("the output begins with:\n%s", first)
-		}
-	}
-	code, err := fs.ReadFile(todaysFiles, siteFolder+"migrate.go")
-	must(t, err)
-	if !strings.Contains(string(code), meantAsMigration.String()) {
-		t.Error("the starter has another pattern")
-	}
 }

@@ -6,8 +6,7 @@
 //
 // Each file has three versions: the old one in the application's record, the new one in today's starter, and the developer's own.
 // An application with teams has two starters, and the command treats their files as one set (parts.go). It trusts a record only if the files
-// agree with it (undone.go). An application of 0.5 or 0.6 first moves to package site (move.go), and gets a file with its old names
-// (oldnames.go). It loses its copy of the engine of the lists (engine.go), and can get a third starter in its place (aliases.go).
+// agree with it (undone.go). It refuses an application that still needs release 0.7 (release.go).
 //
 // The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
 // (merge.go). Generated resources have records of their own (resources.go). It then writes all, completes go.mod and builds (build.go).
@@ -36,6 +35,9 @@ import (
 const usage = `usage:
   lockstep update [--dry-run]   merges the changes of the installed starter and generator into the application in this folder
 
+The application must be in Git, with all changes committed except those of go.mod, go.sum and vendor.
+One of 0.5 or 0.6 updates through Lockstep 0.7 first, and the command prints the steps.
+
 flags:
   --dry-run   prints what the command would do, and changes nothing`
 
@@ -44,7 +46,6 @@ type application struct {
 	folder string
 	goMod  *modfile.File
 	git    repository
-	moved  map[string][]byte // the files that the move of a flat application writes; nil for one that it removes
 }
 
 // Run runs the command for the application in a folder. It also returns an error if it has updated the files and the developer has to
@@ -60,6 +61,9 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 	}
 	app, err := readApplication(folder)
 	if err != nil {
+		return err
+	}
+	if err := app.checkRelease(today); err != nil {
 		return err
 	}
 	parts, err := app.parts(today)
@@ -81,20 +85,13 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 			return err
 		}
 	}
-	move, err := app.moveIfFlat(ctx, parts)
-	if err != nil {
-		return err
-	}
-	if parts, err = app.withAliases(ctx, parts, today.Aliases); err != nil {
-		return err
-	}
 	resources, err := app.planResources(ctx)
 	if err != nil {
 		return fmt.Errorf("nothing has changed, because the generated resources cannot be read: %w", err)
 	}
 	p := plan{}
 	if slices.ContainsFunc(parts, part.hasChanged) {
-		if p, err = app.plan(ctx, parts, move); err != nil {
+		if p, err = app.plan(ctx, parts); err != nil {
 			return err
 		}
 	} else if len(resources.records) == 0 {
@@ -102,13 +99,6 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 		return err
 	}
 	p.resources, p.changes = resources, append(p.changes, resources.changes...)
-	misnamed, err := app.misnamedMigrations()
-	if err != nil {
-		return err
-	}
-	if _, err := io.WriteString(stdout, misnamed); err != nil {
-		return err
-	}
 	if isDryRun {
 		_, err := fmt.Fprintf(stdout, "%s\nThis was a dry run, and nothing has changed.\n", p)
 		return err
@@ -162,7 +152,7 @@ func (app *application) checkResolved(ctx context.Context) error {
 // apply carries out a plan. Once the files are written, it stages them and names the repairs even if a step fails, because a second run
 // does nothing.
 func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) error {
-	files, err := p.files(app.moved)
+	files, err := p.files()
 	if err != nil {
 		return err
 	}
@@ -172,7 +162,7 @@ func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) err
 	if err := app.write(files); err != nil {
 		return err
 	}
-	problems := []error{p.conflictError(), p.engine.err(), app.git.stage(context.WithoutCancel(ctx), files, p.conflicts())}
+	problems := []error{p.conflictError(), app.git.stage(context.WithoutCancel(ctx), files, p.conflicts())}
 	show := func(text string) {
 		_, err := io.WriteString(stdout, text)
 		problems = append(problems, err)

@@ -41,7 +41,7 @@ type project struct {
 	t      *testing.T
 	folder string
 
-	teams, aliases starter.Starter // those of the installed Lockstep
+	teams starter.Starter // those of the installed Lockstep
 }
 
 const module = "example.org/shop"
@@ -112,7 +112,7 @@ func (p project) files() texts {
 func (p project) update(today starter.Starter, args string, wants ...string) string {
 	p.t.Helper()
 	var out strings.Builder
-	if err := Run(p.t.Context(), p.folder, starter.Set{Main: today, Teams: p.teams, Aliases: p.aliases}, strings.Fields(args), &out); err != nil {
+	if err := Run(p.t.Context(), p.folder, starter.Set{Main: today, Teams: p.teams}, strings.Fields(args), &out); err != nil {
 		out.WriteString("FAILED: " + err.Error())
 	} else {
 		out.WriteString("OK")
@@ -339,7 +339,7 @@ func TestRefusalNamesItsCauseAndChangesNothing(t *testing.T) {
 		"would lose repairs":    func(_ project, s *starter.Starter) { s.Revision-- },
 		"no go.mod":             func(p project, _ *starter.Starter) { p.write(texts{"go.mod": ""}) },
 		"is damaged":            func(p project, _ *starter.Starter) { p.write(texts{starter.RecordFile: plain}) },
-		"upgrading.md":          func(p project, _ *starter.Starter) { p.write(texts{starter.RecordFile: ""}) },
+		"lacks the file":        func(p project, _ *starter.Starter) { p.write(texts{starter.RecordFile: ""}) },
 		"git init && git add":   func(p project, _ *starter.Starter) { p.git("checkout --orphan empty") },
 		"names of yours: mine":  func(_ project, s *starter.Starter) { s.Files["mine"] = []byte(plain) },
 		"example.org/x@v1.0.0":  func(_ project, s *starter.Starter) { s.Requires = map[string]string{"example.org/x": "v1.0.0"} },
