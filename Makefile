@@ -5,13 +5,13 @@ LEDGER_PARTS = full-ledger-Chromium full-ledger-Firefox full-ledger-WebKit
 FULL_PARTS = full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update full-race full-crash full-fuzz full-bench full-versions \
 	full-latest-short full-latest-long full-newest
 .PHONY: run test $(SUITES:%=test-%) suites compile race race-all crash newest latest old-gin full $(FULL_PARTS) client bench bench-peers \
-	verify timed-verify verify-sums verify-generated tidy lint modern generate fuzz mutate docs site screenshot
+	verify timed-verify compat verify-sums verify-generated tidy lint modern generate fuzz mutate docs site screenshot
 
 # All targets compile with the same flags, so that they share the build cache. With -trimpath, that cache also serves other clones, and the
 # applications that tests create in temporary folders. Leaving out the debug information saves time.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(shell go env GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
 # The compiler, the linters and the tests need less CPU time if they collect garbage less often. Benchmarks keep the defaults.
-CHECKS = compile verify lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update
+CHECKS = compile verify compat lint test $(SUITES:%=test-%) full-test $(SUITES:%=full-%) $(LEDGER_PARTS) full-update
 $(CHECKS): export GOGC ?= 400
 $(CHECKS): export GOMEMLIMIT ?= 4GiB
 # Tests open thousands of connections to PostgreSQL. These targets leave out the handshake of TLS, unless the server demands it.
@@ -77,7 +77,7 @@ old-gin: ## the recipes for existing applications with Gin 1.10, whose response 
 
 full: $(FULL_PARTS) ## a night's work before a release; each part takes less than an hour, and "make -k full" goes on after a failure
 
-full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers and releases; ROUNDS for the slow random tests
+full-test $(SUITES:%=full-%): full-%: ## a suite with each case at its full size, new seeds, and all browsers, and the data of all releases; ROUNDS for the slow random tests
 	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/testing/suite run $* $(PACKAGES) -count=1 $(test_flags)
 
 full-ledger-Chromium: ROUNDS = 250
@@ -86,7 +86,7 @@ $(LEDGER_PARTS): full-ledger-%: ## ROUNDS of each kind in one browser
 	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/testing/suite run forms ./static/internal/ledgertest -count=1 -run /$* $(test_flags)
 
 full-update: ROUNDS = 10
-full-update: ## ROUNDS of random edits before an update, from each release
+full-update: ## ROUNDS of random edits before an update from the last release
 	LOCKSTEP_TEST_FULL=1 LOCKSTEP_TEST_ROUNDS=$(ROUNDS) go run ./internal/testing/suite run starter ./cmd/lockstep -count=1 -run TestUpdateBrings $(test_flags)
 
 full-race:
@@ -102,7 +102,6 @@ full-bench:
 	$(MAKE) bench BENCHTIME=1x
 
 full-versions: modern old-gin
-	LOCKSTEP_TEST_FULL=1 .ci/compat
 
 LONG_SUITES = forms client starter
 full-latest-short:
@@ -187,13 +186,15 @@ verify-generated: ## the generated files are up to date; it writes them again, s
 	after=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); \
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }
 
-verify: verify-sums verify-generated ## what a reviewer would ask first, the quickest first: formatting, modules, the manual, vet, linters, compatibility
+verify: verify-sums verify-generated ## what a reviewer would ask first, the quickest first: formatting, modules, the manual, vet, linters
 	@! gofmt -l . | sed 's/^/not formatted: /' | grep .
 	@$(call each,$(MODULES),go mod tidy -diff)
 	go test -vet=off -short ./internal/repotest
 	@$(call each,$(WORKSPACES),go vet work)
 	.ci/lint
-	.ci/compat
+
+compat: ## the programs of the last release, with the patches in .ci/breaks, build with this code and pass their tests on SQLite
+	@go run ./internal/testing/suite time compat .ci/compat
 
 timed-verify: ## verify, with a report like that of a suite
 	@go run ./internal/testing/suite time verify $(MAKE) verify
