@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
@@ -137,7 +138,7 @@ func (a Admin) Audit(ctx context.Context, s AuditSelection) ([]AuditEntry, error
 		return nil, err
 	}
 	stored, err := a.rt.store.AuditEntries(ctx, store.AuditPage{
-		ResourceID: actors.CleanText(s.ResourceID, store.MaxAuditResourceID), Operator: auditName(s.Operator), Action: auditName(s.Action),
+		ResourceID: usererror.CleanText(s.ResourceID, store.MaxAuditResourceID), Operator: auditName(s.Operator), Action: auditName(s.Action),
 		Kind: string(s.Kind), Since: s.Since, Before: before, Limit: limit,
 	})
 	if err != nil {
@@ -210,7 +211,7 @@ func act[T any](ctx context.Context, a Admin, x action[T], do func() (T, error))
 	}
 	result, err = do()
 	if (err == nil || x.stepwise) && x.summary != nil {
-		entry.Summary = actors.CleanText(x.summary(result), MaxReason)
+		entry.Summary = usererror.CleanText(x.summary(result), MaxReason)
 	}
 	if err == nil && operator.Key != "" {
 		entry.Result, err = json.Marshal(keyedResult[T]{x.inputDigest(operator.Key), result})
@@ -239,7 +240,7 @@ func (x action[T]) entry(o Operator, r actors.AdminRequest) store.AuditEntry {
 		kind = AuditView
 	}
 	e := newAuditEntry(o, r, kind, AuditUnknown)
-	e.Detail, e.Arguments = actors.CleanText(x.detail, MaxReason), x.arguments
+	e.Detail, e.Arguments = usererror.CleanText(x.detail, MaxReason), x.arguments
 	if o.Key != "" { // the type tells methods apart that ask the policy the same, such as a retry and its dry run
 		e.Key = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q %T", o.Name, o.Key, r, x)))
 	}
@@ -250,12 +251,12 @@ func newAuditEntry(o Operator, r actors.AdminRequest, kind AuditKind, outcome Au
 	id := ids.New()
 	return store.AuditEntry{
 		ID: id, Key: id, Kind: string(kind), Outcome: string(outcome),
-		Operator: o.recordedName(), Via: auditName(o.Via), Reason: actors.CleanText(o.Reason, MaxReason),
-		Action: auditName(r.Action), Resource: auditName(r.Resource), ResourceID: actors.CleanText(r.ResourceID, store.MaxAuditResourceID),
+		Operator: o.recordedName(), Via: auditName(o.Via), Reason: usererror.CleanText(o.Reason, MaxReason),
+		Action: auditName(r.Action), Resource: auditName(r.Resource), ResourceID: usererror.CleanText(r.ResourceID, store.MaxAuditResourceID),
 	}
 }
 
-func auditName(s string) string { return actors.CleanText(s, store.MaxAuditName) }
+func auditName(s string) string { return usererror.CleanText(s, store.MaxAuditName) }
 
 // awaitResult waits until the first entry of a repeated request has an outcome, and decodes its result.
 func (a Admin) awaitResult(ctx context.Context, first, repeated store.AuditEntry, result any) (err error) {

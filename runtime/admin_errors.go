@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/ellipsis"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // maxProblemError is how many bytes of an error's text a Problem or a report has.
@@ -15,7 +16,7 @@ const maxProblemError = 500
 
 // problemError returns the start of an error's text, which ends with a sign if more follows.
 func problemError(text string) string {
-	return ellipsis.Cut(actors.CleanText(text, math.MaxInt), maxProblemError)
+	return ellipsis.Cut(usererror.CleanText(text, math.MaxInt), maxProblemError)
 }
 
 // errorSource says where the text of a problem's error is. At most one field is set.
@@ -76,7 +77,7 @@ func (a Admin) readErrors(ctx context.Context, problems []Problem, except ...Pro
 		}
 		p.ErrorText = problemError(text)
 		if p.Kind == ProblemCheck { // it can end with SQL that the operator has to copy
-			p.ErrorText = actors.CleanText(text, math.MaxInt)
+			p.ErrorText = usererror.CleanText(text, math.MaxInt)
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -39,7 +40,7 @@ func TestListsOfActorsContinueAcrossTypesAndPriorities(t *testing.T) {
 		rt := idle(t, db, patient(p, put.Type()))
 		putValue(t, rt, put, "fail")
 		for n, id := range []string{"c", "a/2", "b", "a/1", "p"} {
-			p.tell(t, rt, id, "x", func(c *actors.Call) { c.Priority = actors.Priority(1 - n%3) })
+			p.tell(t, rt, id, "x", func(c *actors.Call) { c.Priority = untyped.Priority(1 - n%3) })
 		}
 		p.tell(t, rt, "later", "x", func(c *actors.Call) { c.When = actors.In(time.Hour) })
 		pause(t, db, "safe", "a", true)

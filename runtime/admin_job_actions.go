@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 
@@ -155,7 +156,7 @@ func (s *jobSearch) hurryOne(ctx context.Context, job foundJob) (bool, error) {
 	case job.Key == "":
 		return s.admin.retryRun(ctx, job.stored.Actor)
 	case s.admin.rt.program.IsJob(s.typ):
-		return s.callKey(ctx, job, actors.HurryJobCall)
+		return s.callKey(ctx, job, untyped.HurryJobCall)
 	}
 	return false, nil
 }
@@ -163,7 +164,7 @@ func (s *jobSearch) hurryOne(ctx context.Context, job foundJob) (bool, error) {
 // callKey sends a call to the actor of a job's key. It waits for the turn, which a process without workers runs itself, unless the key is paused.
 func (s *jobSearch) callKey(ctx context.Context, job foundJob, newCall func(actors.Address, string) actors.Call) (done bool, err error) {
 	only := job.callID
-	if s.IDs == nil && s.Search == "" && job.stored.Operation != actors.JobOperation && !strings.HasPrefix(s.Key, only) {
+	if s.IDs == nil && s.Search == "" && job.stored.Operation != untyped.JobOperation && !strings.HasPrefix(s.Key, only) {
 		only = "" // the row stands for all calls that the key has not handled, and the selection names none of them
 	}
 	if call := newCall(job.stored.Actor, only); job.Paused {
@@ -230,11 +231,11 @@ func (s *jobSearch) cancelBeforeTurn(ctx context.Context, job foundJob) (bool, e
 
 // cancelKey cancels the job of a key. It reports false if the key still has a job afterwards, because a later call has replaced the selected one.
 func (s *jobSearch) cancelKey(ctx context.Context, job foundJob) (bool, error) {
-	if sent, err := s.callKey(ctx, job, actors.CancelJobCall); err != nil || job.Paused {
+	if sent, err := s.callKey(ctx, job, untyped.CancelJobCall); err != nil || job.Paused {
 		return sent, err
 	}
 	found, err := s.admin.rt.store.States(ctx, s.typ, []string{job.ActorID})
-	var state actors.JobState
+	var state untyped.JobState
 	if err == nil && len(found) > 0 && found[0].State != nil {
 		err = json.Unmarshal(found[0].State, &state)
 	}

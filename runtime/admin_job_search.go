@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // jobsPerRead is how many jobs a search reads at once with their inputs.
@@ -278,7 +279,7 @@ func (s *jobSearch) match(stored store.Job) (foundJob, bool) {
 	}
 	if s.Details && s.admin.rt.program.IsJob(s.typ) && len(inputs) > 0 {
 		for i := range inputs {
-			if inputs[i] = s.admin.rt.program.VisibleArguments(s.typ, actors.JobOperation, inputs[i]); s.hasText(inputs[i]) {
+			if inputs[i] = s.admin.rt.program.VisibleArguments(s.typ, untyped.JobOperation, inputs[i]); s.hasText(inputs[i]) {
 				hits++
 			}
 		}
@@ -312,14 +313,14 @@ func describeJob(stored store.Job) (job foundJob, inputs []json.RawMessage) {
 	case keyed:
 		job.ID = cmp.Or(stored.Message, stored.ID)
 		doc := stored.Arguments // of a call that waits for its turn, which have the form of the state
-		if stored.Operation == actors.JobOperation {
+		if stored.Operation == untyped.JobOperation {
 			doc = stored.ActorState
 		}
-		var state actors.JobState
+		var state untyped.JobState
 		if json.Unmarshal(doc, &state) == nil && state.Next != nil {
 			job.ID, inputs = cmp.Or(state.Next.ID, job.ID), append(inputs, state.Next.Input)
 		}
-	case stored.Operation == actors.JobOperation:
+	case stored.Operation == untyped.JobOperation:
 		job.ID, inputs = stored.Message, append(inputs, stored.Arguments)
 	default:
 		_ = json.Unmarshal(stored.Arguments, &inputs)

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 )
 
@@ -248,7 +249,7 @@ func (a Admin) ReconnectPage(ctx context.Context, id string) (found bool, err er
 // session. It asks the policy about "revoke session" with the id of the page, and can take some seconds.
 func (a Admin) RevokeSession(ctx context.Context, page string) (found bool, err error) {
 	return a.actOnPage(ctx, "revoke", "session", page, func(d *pagereport.Detail) (bool, error) {
-		return d.Session != (actors.Revoked{}), a.rt.revoke(ctx, d.Session)
+		return d.Session != (untyped.Revoked{}), a.rt.revoke(ctx, d.Session)
 	})
 }
 

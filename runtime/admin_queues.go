@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
@@ -55,7 +55,7 @@ type QueueLimit struct {
 	Concurrency int     `json:"concurrency,omitzero"`
 }
 
-func queueLimitOf(l actors.Limit) QueueLimit {
+func queueLimitOf(l untyped.Limit) QueueLimit {
 	return QueueLimit{float64(l.Rate) / cmp.Or(l.Per, time.Second).Seconds(), l.Concurrency}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
@@ -122,7 +123,7 @@ func (a Admin) replayRun(ctx context.Context, run *store.Run, status ActorStatus
 	if err != nil {
 		return replayed{}, fmt.Errorf("read the history of %s/%s: %w", run.Actor.Type, run.Actor.ID, err)
 	}
-	changed, failure := actor.Check(actors.WithTurn(ctx), a.rt.claimer.Actors, def, run.Actor.ID, snapshot, history)
+	changed, failure := actor.Check(untyped.WithTurn(ctx), a.rt.claimer.Actors, def, run.Actor.ID, snapshot, history)
 	if incompatible, ok := errors.AsType[*actors.IncompatibleRun](failure); ok {
 		return replayed{failure: failure, reason: incompatible.Error()}, nil
 	}

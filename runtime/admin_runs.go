@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
@@ -296,7 +297,7 @@ func (a Admin) endRun(ctx context.Context, name string, actor actors.Address, id
 }
 
 func (a Admin) cancelRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	c := actors.CancelRun(actor)
+	c := untyped.CancelRun(actor)
 	err = a.rt.enqueue(ctx, &store.Enqueue{Message: store.Message{
 		ID: ids.New(), Type: c.Type, ActorID: c.ID, Operation: c.Operation, Arguments: c.Arguments, Origin: store.FromOperator, MaxAttempts: a.rt.cfg.Attempts,
 	}}, nil)
@@ -361,9 +362,9 @@ func (a Admin) Run(ctx context.Context, actor actors.Address, details bool) (run
 }
 
 // addTurns adds what the entries of the run's history say.
-func (r *RunHistory) addTurns(history []actors.HistoryTurn) error {
+func (r *RunHistory) addTurns(history []untyped.HistoryTurn) error {
 	for _, h := range history {
-		turn, err := actors.DescribeEntry(h.Entry)
+		turn, err := untyped.DescribeEntry(h.Entry)
 		if err != nil {
 			return err
 		}
@@ -381,7 +382,7 @@ func (r *RunHistory) addTurns(history []actors.HistoryTurn) error {
 }
 
 // addObstacles adds what keeps the actor of an unfinished run from processing its messages.
-func (a Admin) addObstacles(ctx context.Context, run *RunHistory, stored *store.Run, history []actors.HistoryTurn, details bool) error {
+func (a Admin) addObstacles(ctx context.Context, run *RunHistory, stored *store.Run, history []untyped.HistoryTurn, details bool) error {
 	statuses, err := a.rt.store.ActorStatuses(ctx, []string{stored.Instance})
 	if err != nil || len(statuses) == 0 || len(history) == 0 {
 		return err
@@ -393,7 +394,7 @@ func (a Admin) addObstacles(ctx context.Context, run *RunHistory, stored *store.
 	if err := a.addBlocked(ctx, &run.Run, s, details); err != nil {
 		return err
 	}
-	last, err := actors.DescribeEntry(history[len(history)-1].Entry)
+	last, err := untyped.DescribeEntry(history[len(history)-1].Entry)
 	if err != nil {
 		return err
 	}
@@ -413,8 +414,8 @@ func (a Admin) addBlocked(ctx context.Context, run *Run, actor ActorStatus, deta
 }
 
 // steps returns the steps of a run. The history has those that have ended, and the outbox has the attempts of the others.
-func (a Admin) steps(ctx context.Context, run string, history []actors.HistoryTurn, details bool) ([]RunStep, error) {
-	recorded, err := actors.DescribeSteps(run, history)
+func (a Admin) steps(ctx context.Context, run string, history []untyped.HistoryTurn, details bool) ([]RunStep, error) {
+	recorded, err := untyped.DescribeSteps(run, history)
 	if err != nil {
 		return nil, err
 	}
@@ -478,7 +479,7 @@ func describeRun(r *store.Run, details bool) Run {
 
 // addEntry adds what the last entry in the history of an unfinished run says.
 func (r *Run) addEntry(entry json.RawMessage) error {
-	turn, err := actors.DescribeEntry(entry)
+	turn, err := untyped.DescribeEntry(entry)
 	if err != nil {
 		return fmt.Errorf("run of %s/%s: %w", r.Type, r.ActorID, err)
 	}

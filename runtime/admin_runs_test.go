@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -130,7 +131,7 @@ func TestOperatorSeesStepsOfARun(t *testing.T) {
 		if err != nil || len(history) != 4 {
 			t.Fatalf("%d turns, %v; want 4", len(history), err)
 		}
-		rest, err := actors.DescribeSteps(run.ID, history[2:])
+		rest, err := untyped.DescribeSteps(run.ID, history[2:])
 		if err != nil || len(rest) != 1 || rest[0].Path != "grace period" {
 			t.Errorf("after retention has deleted two turns, %d steps are left, %v; want the last one", len(rest), err)
 		}

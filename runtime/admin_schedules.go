@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/schedules"
 )
@@ -66,7 +66,7 @@ func (a Admin) jobSchedules(ctx context.Context, name string, inputs bool) (map[
 			Calendar: x.Calendar, Next: next[x.ID], ID: x.ID, LastRun: x.LastRun, Outcome: x.Outcome, EndedAt: x.EndedAt, StoppedSince: x.Stop.Since,
 		}
 		if inputs {
-			s.Input = string(a.rt.program.VisibleArguments(jobactor.Type(x.Job), actors.JobOperation, x.Arguments))
+			s.Input = string(a.rt.program.VisibleArguments(jobactor.Type(x.Job), untyped.JobOperation, x.Arguments))
 		}
 		byJob[x.Job] = append(byJob[x.Job], s)
 	}
@@ -84,7 +84,7 @@ func (a Admin) runSchedule(ctx context.Context, name, id string) (found bool, er
 	typ := jobactor.Type(statuses[i].Job)
 	job := ids.NewMessage(typ)
 	err = a.rt.enqueue(ctx, &store.Enqueue{Message: store.Message{
-		ID: job, Type: typ, ActorID: job, Operation: actors.JobOperation, Arguments: statuses[i].Arguments,
+		ID: job, Type: typ, ActorID: job, Operation: untyped.JobOperation, Arguments: statuses[i].Arguments,
 		Origin: store.FromClient, MaxAttempts: a.rt.cfg.Attempts,
 	}}, nil)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // PageExplanation says why a page is stale, or that it is not.
@@ -55,7 +56,7 @@ func (a Admin) ExplainPage(ctx context.Context, id string) (PageExplanation, err
 		return PageExplanation{Cause: "The other processes have not answered yet.", Next: "That takes a few seconds."}, nil
 	}
 	e := PageExplanation{
-		Found: true, Connection: connectionOf(d.Connection), Connected: d.Serial != 0, HasSession: d.Session != actors.Revoked{},
+		Found: true, Connection: connectionOf(d.Connection), Connected: d.Serial != 0, HasSession: d.Session != untyped.Revoked{},
 		Actor: d.Actor, Actors: d.Actors, Steps: stepsOf(d),
 	}
 	e.Cause, e.Next = explainCause(d)

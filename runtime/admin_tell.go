@@ -6,7 +6,9 @@ import (
 	"reflect"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Tell stores a message for an actor, which it creates if it is missing, and returns the message's id. After Policy.Administer, it asks
@@ -41,7 +43,7 @@ func (a Admin) newCall(actor actors.Address, name string, arguments json.RawMess
 		return call, err
 	}
 	operation := a.rt.program.Types[actor.Type].Operation(name)
-	if operation == nil || actors.IsInternal(name) || operation.IsReport {
+	if operation == nil || untyped.IsInternal(name) || operation.IsReport {
 		return call, &actors.UnknownOperation{Type: actor.Type, Operation: name}
 	}
 	input := reflect.New(operation.Input().Type)
@@ -51,7 +53,7 @@ func (a Admin) newCall(actor actors.Address, name string, arguments json.RawMess
 		}
 	}
 	call = actors.Call{Type: actor.Type, ID: actor.ID, Operation: name, Input: input.Elem().Interface()}
-	call.Arguments, err = actors.EncodeDocument("arguments", input.Interface(), a.rt.cfg.PayloadBytes)
+	call.Arguments, err = document.Encode("arguments", input.Interface(), a.rt.cfg.PayloadBytes)
 	return call, err
 }
 

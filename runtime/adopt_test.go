@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -83,7 +83,7 @@ func TestR33_BroadcastOfADeadProcessIsPublishedByAnother(t *testing.T) {
 		received := map[string]*record{"two": {}, "three": {}}
 		for _, broadcasts := range received {
 			rt := start(t, &pollingStore{Store: db}, hourly(b, p))
-			defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Actor.ID, b.Names, b.Previous, b.Revision)) })()
+			defer rt.Follow(func(b untyped.Broadcast) { broadcasts.add(fmt.Sprint(b.Actor.ID, b.Names, b.Previous, b.Revision)) })()
 		}
 		pass(time.Second)
 		if _, err := p.write.Tell(t.Context(), one, p.Ref("a"), "x"); err != nil {

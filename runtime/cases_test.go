@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -312,7 +313,7 @@ func TestW16_RunGetsTheResultsOfManyChildren(t *testing.T) {
 		t.Fatalf("the history has %d turns, %v", len(history), err)
 	}
 	for _, h := range history {
-		if turn, err := actors.DescribeEntry(h.Entry); err != nil || len(turn.Waits) > 20 {
+		if turn, err := untyped.DescribeEntry(h.Entry); err != nil || len(turn.Waits) > 20 {
 			t.Fatalf("each turn stores what the run waits for: %d names, %v", len(turn.Waits), err)
 		}
 	}

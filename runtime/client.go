@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/submitcall"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
@@ -28,9 +28,9 @@ func (rt *Runtime) check(ctx context.Context, allowInTurn bool) error {
 	switch {
 	case rt.closed.Load():
 		return actors.ErrClosed
-	case actors.InTransaction(ctx):
+	case untyped.InTransaction(ctx):
 		return actors.ErrInsideTransaction
-	case !allowInTurn && actors.InTurn(ctx):
+	case !allowInTurn && untyped.InTurn(ctx):
 		return actors.ErrCallCycle
 	}
 	return ctx.Err()
@@ -47,13 +47,13 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 		return nil, rt.unknownType(ctx, c.Type)
 	}
 	operation := def.Operation(c.Operation)
-	if operation == nil || actors.IsInternal(c.Operation) || operation.IsReport || def.Job != nil && !c.IsJob() {
+	if operation == nil || untyped.IsInternal(c.Operation) || operation.IsReport || def.Job != nil && !c.IsJob() {
 		return nil, &actors.UnknownOperation{Type: c.Type, Operation: c.Operation}
 	}
 	if len(c.Arguments) > rt.cfg.PayloadBytes {
 		return nil, &actors.TooLarge{What: "arguments", Bytes: len(c.Arguments), Limit: rt.cfg.PayloadBytes}
 	}
-	if !c.IsJob() && !actor.InAction(ctx) && (operation.ReadOnly || submitcall.Of(ctx, c.Type, c.ID, c.Operation) == nil) {
+	if !c.IsJob() && !actor.InAction(ctx) && (operation.ReadOnly || c.Submit == nil) {
 		if err := rt.allowed(ctx, operation.ReadOnly, actors.Request{Type: c.Type, ID: c.ID, Operation: c.Operation, Input: c.Input}); err != nil {
 			return nil, err
 		}
@@ -97,9 +97,8 @@ func enqueueError(e *store.Enqueue) error {
 
 // AskCall implements actors.Client. It stores the message and waits for its result. If the message can run at once, the flush that stores
 // it also claims it, and its turn starts in this process (turns.Claimer.StartClaimed).
-func (rt *Runtime) AskCall(ctx context.Context, c actors.Call) (result json.RawMessage, err error) {
-	submit := submitcall.Of(ctx, c.Type, c.ID, c.Operation)
-	submit.Report(submitcall.NotStored)
+func (rt engine) AskCall(ctx context.Context, c actors.Call) (result json.RawMessage, err error) {
+	c.Submit.Report(untyped.NotStored)
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
@@ -115,7 +114,7 @@ func (rt *Runtime) AskCall(ctx context.Context, c actors.Call) (result json.RawM
 	defer rt.callers.Remove(caller)
 	began, id := time.Now(), e.Message.ID
 	err = rt.enqueue(ctx, e, caller)
-	submit.Report(submitOutcome(id, e, err))
+	c.Submit.Report(submitOutcome(id, e, err))
 	if err != nil {
 		if ctx.Err() != nil && errors.Is(err, actors.ErrOutcomeUnknown) && errors.Is(err, ctx.Err()) {
 			return nil, &actors.AskTimeout{Message: callers.RefOf(&e.Message), Waited: time.Since(began), For: "unknown", Cause: err}
@@ -137,7 +136,7 @@ func (rt *Runtime) withDeadline(ctx context.Context) (context.Context, context.C
 }
 
 // TellCall implements actors.Client. In the function of WriteRows, a job joins the transaction.
-func (rt *Runtime) TellCall(ctx context.Context, c actors.Call) (actors.MessageRef, error) {
+func (rt engine) TellCall(ctx context.Context, c actors.Call) (actors.MessageRef, error) {
 	if tx := txOfWrite(ctx); tx != nil && c.IsJob() {
 		return rt.TellTxCall(ctx, tx, c)
 	}
@@ -149,7 +148,7 @@ func (rt *Runtime) TellCall(ctx context.Context, c actors.Call) (actors.MessageR
 }
 
 // TellManyCall implements actors.Client.
-func (rt *Runtime) TellManyCall(ctx context.Context, calls []actors.Call) ([]actors.Told, error) {
+func (rt engine) TellManyCall(ctx context.Context, calls []actors.Call) ([]actors.Told, error) {
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
@@ -351,7 +350,7 @@ func (rt *Runtime) timeout(ctx context.Context, m actors.MessageRef, began time.
 }
 
 // WaitCall implements actors.Client. A reference that is not the actor's own is refused like one that is not allowed.
-func (rt *Runtime) WaitCall(ctx context.Context, ref actors.MessageRef) (json.RawMessage, error) {
+func (rt engine) WaitCall(ctx context.Context, ref actors.MessageRef) (json.RawMessage, error) {
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
@@ -396,11 +395,11 @@ func (rt *Runtime) WaitCall(ctx context.Context, ref actors.MessageRef) (json.Ra
 }
 
 // TellTxCall implements actors.Client.
-func (rt *Runtime) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (actors.MessageRef, error) {
+func (rt engine) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (actors.MessageRef, error) {
 	if rt.closed.Load() {
 		return actors.MessageRef{}, actors.ErrClosed
 	}
-	if actors.InTurn(ctx) {
+	if untyped.InTurn(ctx) {
 		return actors.MessageRef{}, actors.ErrCallCycle
 	}
 	e, err := rt.message(ctx, c)
@@ -437,7 +436,7 @@ func (rt *Runtime) Announce(messages ...actors.MessageRef) {
 }
 
 // ReadCall implements actors.Client.
-func (rt *Runtime) ReadCall(ctx context.Context, typ, id string) (actors.Snapshot, error) {
+func (rt engine) ReadCall(ctx context.Context, typ, id string) (actors.Snapshot, error) {
 	if err := rt.check(ctx, true); err != nil {
 		return actors.Snapshot{}, err
 	}
@@ -460,7 +459,7 @@ func (rt *Runtime) ReadCall(ctx context.Context, typ, id string) (actors.Snapsho
 }
 
 // DestroyCall implements actors.Client.
-func (rt *Runtime) DestroyCall(ctx context.Context, typ, id string) (bool, error) {
+func (rt engine) DestroyCall(ctx context.Context, typ, id string) (bool, error) {
 	if err := rt.check(ctx, false); err != nil {
 		return false, err
 	}

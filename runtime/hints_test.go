@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -196,8 +197,8 @@ func TestFollowReceivesBroadcastsOfOtherProcesses(t *testing.T) {
 		one, two := start(t, &pollingStore{Store: db}, hourly(b, p)), start(t, &pollingStore{Store: db}, hourly(b, p))
 		pass(time.Second)
 		var mu sync.Mutex
-		var received []actors.Broadcast
-		stop := two.Follow(func(b actors.Broadcast) {
+		var received []untyped.Broadcast
+		stop := two.Follow(func(b untyped.Broadcast) {
 			mu.Lock()
 			received = append(received, b)
 			mu.Unlock()

@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -300,14 +302,14 @@ func TestJ8_CallsOfOperatorsSpareANewerJob(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		m, db := defineMails(), openStore(t)
 		rt := start(t, db, rarePolling(m.config(nil)))
-		for name, call := range map[string]func(actors.Address, string) actors.Call{"hurry": actors.HurryJobCall, "cancel": actors.CancelJobCall} {
+		for name, call := range map[string]func(actors.Address, string) actors.Call{"hurry": untyped.HurryJobCall, "cancel": untyped.CancelJobCall} {
 			for _, key := range []string{name, name + " too late"} {
 				m.replace(t, rt, key, key, time.Minute)
 				settle()
-				id, _ := actors.JobActorIDs(key)
+				id := jobactor.ReplaceID(key)
 				stored, err := db.States(t.Context(), "job:mail", []string{id})
 				expectIs(t, "read", err, nil)
-				var seen actors.JobState
+				var seen untyped.JobState
 				expectIs(t, "decode", json.Unmarshal(stored[0].State, &seen), nil)
 				if visible := m.Definition().State().Visible(stored[0].State); strings.Contains(string(visible), key) {
 					t.Errorf("the visible state has the input, which may have hidden fields: %s", visible)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -114,7 +115,7 @@ func TestO11_JournalEqualsWhatWasCommitted(t *testing.T) {
 				value = changeRandomly(r, changeRandomly(r, value))
 				putValue(t, rt.Runtime, put, value)
 			}
-			state, _ := actors.EncodeDocument("state", safe{Value: value}, 1<<20)
+			state, _ := document.Encode("state", safe{Value: value}, 1<<20)
 			states = append(states, string(state))
 		}
 		for n := turns - kept; n <= turns; n++ {

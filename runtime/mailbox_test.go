@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 func TestG1_EnqueueTakesTheNextSequenceUpToTheCap(t *testing.T) {
@@ -229,7 +230,7 @@ func TestG5_QueriesChangeNoRevision(t *testing.T) {
 		db := openStore(t)
 		rt := start(t, db, config(p))
 		var broadcasts record
-		defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Revision)) })()
+		defer rt.Follow(func(b untyped.Broadcast) { broadcasts.add(fmt.Sprint(b.Revision)) })()
 		p.ask(t, rt.Runtime, "a", "one")
 		for range 3 {
 			if n, err := p.count.Ask(t.Context(), rt, p.Ref("a"), actors.IdempotencyKey("asked")); n != 1 || err != nil {

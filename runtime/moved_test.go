@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // moved is a store on a server whose clock follows that of a synctest bubble. Before each call, the clock advances by the time
@@ -162,11 +163,11 @@ func (m *moved) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snaps
 	return m.at().Snapshots(ctx, keys)
 }
 
-func (m *moved) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
+func (m *moved) Stamps(ctx context.Context, keys []store.Key) ([]untyped.Progress, error) {
 	return m.at().Stamps(ctx, keys)
 }
 
-func (m *moved) Revoke(ctx context.Context, r actors.Revoked, keep time.Duration) error {
+func (m *moved) Revoke(ctx context.Context, r untyped.Revoked, keep time.Duration) error {
 	return m.at().Revoke(ctx, r, keep)
 }
 
@@ -182,7 +183,7 @@ func (m *moved) SweepPresence(ctx context.Context, age time.Duration, limit int)
 	return m.at().SweepPresence(ctx, age, limit)
 }
 
-func (m *moved) Revocations(ctx context.Context, after int64, limit int) ([]actors.Revoked, int64, error) {
+func (m *moved) Revocations(ctx context.Context, after int64, limit int) ([]untyped.Revoked, int64, error) {
 	return m.at().Revocations(ctx, after, limit)
 }
 
@@ -194,7 +195,7 @@ func (m *moved) RemindersOf(ctx context.Context, instance string) ([]actors.Remi
 	return m.at().RemindersOf(ctx, instance)
 }
 
-func (m *moved) History(ctx context.Context, last string) ([]actors.HistoryTurn, error) {
+func (m *moved) History(ctx context.Context, last string) ([]untyped.HistoryTurn, error) {
 	return m.at().History(ctx, last)
 }
 

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // numbers holds integers that a float64 cannot represent.
@@ -77,7 +79,7 @@ func TestD05_LargeIntegersStayExactEverywhere(t *testing.T) {
 		db := openStore(t)
 		rt := start(t, db, cfg)
 		var value json.RawMessage
-		defer rt.Follow(func(b actors.Broadcast) { value = b.Values[shared.Name()] })()
+		defer rt.Follow(func(b untyped.Broadcast) { value = b.Values[shared.Name()] })()
 		ctx, ref := t.Context(), typ.Ref("a")
 		out, err := begin.Ask(ctx, rt, ref, exact, actors.IdempotencyKey("K"))
 		if see("result", out); err != nil {
@@ -98,7 +100,7 @@ func TestD05_LargeIntegersStayExactEverywhere(t *testing.T) {
 			t.Fatalf("%d dead letters, %v", len(letters), err)
 		}
 		var letter, observed numbers
-		if err := errors.Join(actors.DecodeDocument("dead letter", letters[0].Message.Arguments, &letter), actors.DecodeDocument("observable", value, &observed)); err != nil {
+		if err := errors.Join(document.Decode("dead letter", letters[0].Message.Arguments, &letter), document.Decode("observable", value, &observed)); err != nil {
 			t.Fatal(err)
 		}
 		see("dead letter", letter)

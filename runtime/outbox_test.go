@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -248,8 +249,8 @@ func TestG27_TurnMakesOneBroadcast(t *testing.T) {
 			return nil
 		})
 		rt := start(t, openStore(t), config(p))
-		var broadcasts []actors.Broadcast
-		defer rt.Follow(func(b actors.Broadcast) { broadcasts = append(broadcasts, b) })()
+		var broadcasts []untyped.Broadcast
+		defer rt.Follow(func(b untyped.Broadcast) { broadcasts = append(broadcasts, b) })()
 		m := p.tell(t, rt.Runtime, "a", "one")
 		settle()
 		if _, err := p.write.Ask(t.Context(), rt, p.Ref("a"), "reject"); err == nil {
@@ -282,7 +283,7 @@ func TestG27_TurnMakesOneBroadcast(t *testing.T) {
 			t.Error("a broadcast does not name the message that committed it")
 		}
 		stamps, err := rt.Stamps(t.Context(), []actors.Address{{Type: "pad", ID: "a"}, {Type: "pad", ID: "none"}})
-		if err != nil || len(stamps) != 2 || stamps[0] != (actors.Progress{Stamp: stamp, Committed: stamp.Revision}) || stamps[1] != (actors.Progress{}) {
+		if err != nil || len(stamps) != 2 || stamps[0] != (untyped.Progress{Stamp: stamp, Committed: stamp.Revision}) || stamps[1] != (untyped.Progress{}) {
 			t.Errorf("stamps are %+v, %v; want %+v and none", stamps, err, stamp)
 		}
 	})
@@ -307,8 +308,8 @@ func TestG27_FirstCommitAfterAMigrationNamesAllObservables(t *testing.T) {
 			return nil
 		})
 		rt := start(t, db, config(young))
-		var broadcasts []actors.Broadcast
-		defer rt.Follow(func(b actors.Broadcast) { broadcasts = append(broadcasts, b) })()
+		var broadcasts []untyped.Broadcast
+		defer rt.Follow(func(b untyped.Broadcast) { broadcasts = append(broadcasts, b) })()
 		for _, id := range []string{"migrated", "hooked"} {
 			broadcasts = nil
 			young.ask(t, rt.Runtime, id, "x")
@@ -334,7 +335,7 @@ func TestG27_PerViewerOutputBroadcastsEveryChange(t *testing.T) {
 		write.Handle(func(s *pad, _ *actors.Turn[pad], line string) (int, error) { s.Lines = []string{line}; return 0, nil })
 		rt := start(t, openStore(t), config(quiet))
 		var broadcasts record
-		defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Previous, b.Revision, b.Names)) })()
+		defer rt.Follow(func(b untyped.Broadcast) { broadcasts.add(fmt.Sprint(b.Previous, b.Revision, b.Names)) })()
 		for i, line := range []string{"a", "b", "b", "c"} {
 			if i == 1 {
 				quiet.Definition().MarkPerViewer()
@@ -362,7 +363,7 @@ func TestG27_LostBroadcastIsTakenUp(t *testing.T) {
 		var broadcasts record
 		second := start(t, db, config(p))
 		for _, rt := range []*process{first, second} {
-			defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Actor.ID, b.Names, b.Revision)) })()
+			defer rt.Follow(func(b untyped.Broadcast) { broadcasts.add(fmt.Sprint(b.Actor.ID, b.Names, b.Revision)) })()
 		}
 		pass(time.Minute)
 		p.expect(t, second.Runtime, "a", "x")

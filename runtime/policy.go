@@ -20,17 +20,17 @@ func (rt *Runtime) allowed(ctx context.Context, reads bool, r actors.Request) er
 }
 
 // MayMessage asks the Message policy.
-func (rt *Runtime) MayMessage(ctx context.Context, r actors.Request) error {
+func (rt engine) MayMessage(ctx context.Context, r actors.Request) error {
 	return rt.ask(ctx, "Message", rt.cfg.Policy.Message, r)
 }
 
 // MaySubscribe asks the Subscribe policy.
-func (rt *Runtime) MaySubscribe(ctx context.Context, r actors.Request) error {
+func (rt engine) MaySubscribe(ctx context.Context, r actors.Request) error {
 	return rt.askToRead(ctx, "Subscribe", rt.cfg.Policy.Subscribe, r)
 }
 
 // MayQuery asks the Query policy.
-func (rt *Runtime) MayQuery(ctx context.Context, r actors.Request) error {
+func (rt engine) MayQuery(ctx context.Context, r actors.Request) error {
 	return rt.askToRead(ctx, "Query", rt.cfg.Policy.Query, r)
 }
 
@@ -58,7 +58,7 @@ func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Con
 	}
 	defer func() {
 		if p := recover(); p != nil {
-			rt.emit.AccessDenied(ctx, telemetry.PolicyPanicked, name, r, telemetry.FailureOf(actors.NewPanicked(p)))
+			rt.emit.AccessDenied(ctx, telemetry.PolicyPanicked, name, r, telemetry.FailureOf(usererror.NewPanicked(p)))
 			err = actors.ErrUnauthorized
 		}
 	}()

@@ -33,7 +33,7 @@ type QueryGroup struct {
 }
 
 // AddQueries adds a group of live queries to an open runtime. A query that was added before is replaced. On an error nothing is added.
-func (rt *Runtime) AddQueries(g QueryGroup) error {
+func (rt engine) AddQueries(g QueryGroup) error {
 	group := queries.Group{Source: g.Source, Policy: g.Policy}
 	for _, query := range g.Queries {
 		def := query.Definition()
@@ -85,30 +85,30 @@ func (rt *Runtime) LiveQueries() (list []QueryStatus) {
 }
 
 // IsQuery implements hub.Source.
-func (rt *Runtime) IsQuery(typ string) bool { return rt.queries.Find(typ) != nil }
+func (rt engine) IsQuery(typ string) bool { return rt.queries.Find(typ) != nil }
 
 // ReadQuery implements hub.Source. No policy is asked.
-func (rt *Runtime) ReadQuery(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
+func (rt engine) ReadQuery(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
 	return rt.queries.ReadSoon(ctx, a)
 }
 
 // QueryMayLackWrite reports whether the last snapshot of a live query may be older than the last WriteRows of this process. The hub then
 // reads the query before it answers a subscribe.
-func (rt *Runtime) QueryMayLackWrite(a actors.Address) bool { return rt.queries.MayLackWrite(a) }
+func (rt engine) QueryMayLackWrite(a actors.Address) bool { return rt.queries.MayLackWrite(a) }
 
 // FollowQuery calls receive with each new snapshot of a live query, in order, until stop is called. No policy is asked.
-func (rt *Runtime) FollowQuery(a actors.Address, receive func(actors.Snapshot)) (stop func()) {
+func (rt engine) FollowQuery(a actors.Address, receive func(actors.Snapshot)) (stop func()) {
 	return rt.queries.Follow(a, receive, func(bool) {})
 }
 
 // FollowQueryReads is like FollowQuery. It also calls failing, at once and after each read, with whether the last read has failed. The hub
 // uses it to tell pages that they are behind.
-func (rt *Runtime) FollowQueryReads(a actors.Address, receive func(actors.Snapshot), failing func(bool)) (stop func()) {
+func (rt engine) FollowQueryReads(a actors.Address, receive func(actors.Snapshot), failing func(bool)) (stop func()) {
 	return rt.queries.Follow(a, receive, failing)
 }
 
 // FollowIdentity calls changed whenever the row of a principal in Config.Principals, or that of a session in Config.Sessions, may have
 // changed, until stop is called. changed must return quickly and must not call the runtime. The hub uses it for each open page.
-func (rt *Runtime) FollowIdentity(principal, session string, changed func()) (stop func()) {
+func (rt engine) FollowIdentity(principal, session string, changed func()) (stop func()) {
 	return rt.queries.FollowIdentity(principal, session, changed)
 }

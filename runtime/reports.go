@@ -16,17 +16,17 @@ import (
 )
 
 // ReportPages adds the pages of a hub to what operators see of this process. The hub calls it when it starts.
-func (rt *Runtime) ReportPages(hub pagereport.Hub) {
+func (rt engine) ReportPages(hub pagereport.Hub) {
 	rt.self.mu.Lock()
 	defer rt.self.mu.Unlock()
 	rt.self.hubs = append(rt.self.hubs, hub)
 }
 
 // ReportForms returns where package web records what operators see of the forms of this process.
-func (rt *Runtime) ReportForms() *formreport.Registry { return &rt.self.forms }
+func (rt engine) ReportForms() *formreport.Registry { return &rt.self.forms }
 
 // QueryFinding implements hub.Source.
-func (rt *Runtime) QueryFinding(a actors.Address) pagereport.Finding { return rt.queries.Finding(a) }
+func (rt engine) QueryFinding(a actors.Address) pagereport.Finding { return rt.queries.Finding(a) }
 
 // selfReport describes this process. It implements reports.Source.
 type selfReport struct {

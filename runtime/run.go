@@ -156,7 +156,7 @@ func (rt *Runtime) supervise(ctx context.Context, name string, part func(context
 func runPart(ctx context.Context, part func(context.Context) error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = actors.NewPanicked(p)
+			err = usererror.NewPanicked(p)
 		}
 	}()
 	return usererror.Checked(part(ctx)) // it can be the error of an application's bus

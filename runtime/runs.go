@@ -15,7 +15,7 @@ import (
 const justStarted = 20 * time.Millisecond
 
 // ResultCall implements actors.Client.
-func (rt *Runtime) ResultCall(ctx context.Context, typ, id, workflow string) (json.RawMessage, error) {
+func (rt engine) ResultCall(ctx context.Context, typ, id, workflow string) (json.RawMessage, error) {
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}

@@ -32,6 +32,8 @@ import (
 
 // Runtime runs the actors of one program on one database. It is an actors.Client.
 type Runtime struct {
+	engineMethods
+
 	store   store.Store
 	cfg     Config
 	id      string // of this process, random for each Open
@@ -69,6 +71,12 @@ type Runtime struct {
 	closeErr  error
 }
 
+// engine has the methods of a Runtime that only Lockstep's own packages call: those of actors.Client, and those for package web and the hub.
+type engine struct{ *Runtime }
+
+// engineMethods is another name of engine, so that the documentation of Runtime does not list its methods.
+type engineMethods = engine
+
 // Open checks the Config, registers this process and returns a Runtime that answers calls. It starts nothing in the background. The error
 // joins all mistakes of the Config and of the definitions of actor types. It can wrap a *DocumentLimit for each limit that is above the
 // database's, and a *NotAlone. A *SmallPool is only logged, and reported again by Admin.Doctor.
@@ -80,6 +88,7 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg.Types, cfg.Effects, badJobs = program.WithJobs(cfg.Types, cfg.Effects, cfg.Jobs)
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
+	rt.engineMethods = engine{rt}
 	err = errors.Join(badJobs, err, defined.AddOwnType(rt.retrier.Define()), defined.AddOwnType(rt.schedules.Define()))
 	rt.queries = queries.New(queries.Config{
 		Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing(),
@@ -114,7 +123,7 @@ func (rt *Runtime) Definition(typ string) *actors.Definition {
 }
 
 // TypeNames returns the names of the actor types, sorted. Those of jobs begin with "job:".
-func (rt *Runtime) TypeNames() []string { return slices.Clone(rt.program.TypeNames) }
+func (rt engine) TypeNames() []string { return slices.Clone(rt.program.TypeNames) }
 
 // Ready reports whether Run is running.
 func (rt *Runtime) Ready() bool { return rt.tasks.Running() }

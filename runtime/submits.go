@@ -6,7 +6,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/submitcall"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 )
 
@@ -14,7 +14,7 @@ import (
 
 // FindKey reports whether the actor of a call has a message with the call's idempotency key, and whether that message has the same
 // operation and arguments. It stores nothing and asks no policy. Applications use web.Action.
-func (rt *Runtime) FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual bool, err error) {
+func (rt engine) FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual bool, err error) {
 	if err := rt.check(ctx, true); err != nil {
 		return false, false, err
 	}
@@ -29,14 +29,14 @@ func (rt *Runtime) FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual 
 }
 
 // submitOutcome returns what the enqueue of the message with this id has stored.
-func submitOutcome(id string, e *store.Enqueue, err error) submitcall.Outcome {
+func submitOutcome(id string, e *store.Enqueue, err error) untyped.SubmitOutcome {
 	switch {
 	case errors.Is(err, actors.ErrOutcomeUnknown):
-		return submitcall.MayBeStored
+		return untyped.MayBeStored
 	case err != nil:
-		return submitcall.NotStored
+		return untyped.NotStored
 	case e.Message.ID != id: // a flush that was sent again finds its own message
-		return submitcall.Repeated
+		return untyped.Repeated
 	}
-	return submitcall.MayBeStored
+	return untyped.MayBeStored
 }

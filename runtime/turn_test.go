@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // G11: a handler runs outside of transactions and holds no connection. Even with a single connection, other actors continue and
@@ -78,7 +79,7 @@ func TestG12_TurnCommitsEverythingOrNothing(t *testing.T) {
 				})}
 				db := openStore(t)
 				rt := start(t, db, cfg)
-				defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(b.Actor.ID) })()
+				defer rt.Follow(func(b untyped.Broadcast) { broadcasts.add(b.Actor.ID) })()
 				p.ask(t, rt.Runtime, "a", "before")
 				_, err := p.write.Ask(t.Context(), rt, p.Ref("a"), "all")
 				if (err == nil) != (end == nil) {

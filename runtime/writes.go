@@ -22,7 +22,7 @@ import (
 const keepForever = 200 * 365 * 24 * time.Hour
 
 // CheckTx returns an error that names the fix if WriteRows cannot give a transaction to a function that takes this type.
-func (rt *Runtime) CheckTx(tx reflect.Type) error {
+func (rt engine) CheckTx(tx reflect.Type) error {
 	if types := rt.store.TxTypes(); !slices.ContainsFunc(types, func(t reflect.Type) bool { return t.AssignableTo(tx) }) {
 		return fmt.Errorf("its function takes a %v, which %s does not provide: take one of %v, or an interface that it implements", tx, rt.store.Dialect(), types)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/querydef"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 )
 
@@ -38,7 +39,7 @@ func follow(query actors.AnyType, tables reads, scope untypedScope) {
 	def.Tables, def.RuleTables, def.Every = slices.Sorted(maps.Keys(all)), slices.Sorted(maps.Keys(scope.ruleReads)), readAgainAfter
 	for table, column := range all {
 		if column != "" && scope.column != "" {
-			def.Keys[table] = actors.LiveQueryKey{Column: column, Value: scopeIDOf}
+			def.Keys[table] = untyped.LiveQueryKey{Column: column, Value: scopeIDOf}
 		}
 	}
 	rules := scope.rules()
@@ -46,11 +47,11 @@ func follow(query actors.AnyType, tables reads, scope untypedScope) {
 }
 
 // alsoFollow adds a table to a live query as reads.add does.
-func alsoFollow(def *actors.LiveQuery, table, column string) {
+func alsoFollow(def *untyped.LiveQuery, table, column string) {
 	switch {
 	case !slices.Contains(def.Tables, table):
 		if def.Tables = querydef.SortedSet(append(def.Tables, table)); column != "" {
-			def.Keys[table] = actors.LiveQueryKey{Column: column, Value: scopeIDOf}
+			def.Keys[table] = untyped.LiveQueryKey{Column: column, Value: scopeIDOf}
 		}
 	case def.Keys[table].Column != column:
 		delete(def.Keys, table)

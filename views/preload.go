@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -75,7 +76,7 @@ type preloaded struct {
 // readMany reads actors of one type. It returns no snapshots if the Reader would refuse to read one of them.
 // Each Object then reads its own, and gets the Reader's error.
 func (p *rendering) readMany(ctx context.Context, of []actors.Address) (map[actors.Address]actors.Snapshot, error) {
-	if len(of) == 0 || p.Reader.Definition(of[0].Type) == nil || actors.InTransaction(ctx) {
+	if len(of) == 0 || p.Reader.Definition(of[0].Type) == nil || untyped.InTransaction(ctx) {
 		return nil, nil
 	}
 	list, err := p.Reader.Snapshots(ctx, of)

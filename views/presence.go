@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/livequery"
 )
 
@@ -131,7 +132,7 @@ func (p *People) render(ctx context.Context, w io.Writer, place string) error {
 	case f.page.Visitors == nil:
 		return errors.New("set web.Config.Person, which returns who a visitor is")
 	}
-	if err := actors.CheckKey("place", place); err != nil {
+	if err := untyped.CheckKey("place", place); err != nil {
 		return err
 	}
 	ref := places.With(Place(place))

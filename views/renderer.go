@@ -11,6 +11,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
@@ -62,7 +63,7 @@ func (r *renderer) WithLanguage(ctx context.Context, language string) context.Co
 }
 
 // observableOf returns the observable of which a target shows the value, or nil.
-func observableOf(def *actors.Definition, t wire.Target) *actors.Projection {
+func observableOf(def *actors.Definition, t wire.Target) *untyped.Projection {
 	name, ok := strings.CutPrefix(t.Component, valuePrefix)
 	if !ok || t.Key != "" || t.Params != nil {
 		return nil

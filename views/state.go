@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // decodedState is the state of one snapshot, with the observables that were computed from it so far. One goroutine uses it at a
@@ -15,7 +17,7 @@ type decodedState struct {
 	def    *actors.Definition
 	snap   actors.Snapshot
 	state  any // *S
-	values table[*actors.Projection, any]
+	values table[*untyped.Projection, any]
 }
 
 func decodeState(def *actors.Definition, snap actors.Snapshot) (*decodedState, error) {
@@ -27,7 +29,7 @@ func decodeState(def *actors.Definition, snap actors.Snapshot) (*decodedState, e
 }
 
 // value returns the value of an observable, which it computes once.
-func (s *decodedState) value(p *actors.Projection) (any, error) {
+func (s *decodedState) value(p *untyped.Projection) (any, error) {
 	if v, ok := s.values.get(p); ok {
 		return v, nil
 	}
@@ -44,7 +46,7 @@ func (s *decodedState) encode() (json.RawMessage, error) {
 	if rows := s.snap.Rows; rows != nil {
 		return json.Marshal(rows.Digest)
 	}
-	return actors.EncodeDocument("state of "+s.def.Name, s.state, 64<<20)
+	return document.Encode("state of "+s.def.Name, s.state, 64<<20)
 }
 
 // unchangedSince returns a *actors.QueryChangedState that names component if the state is no longer what it was.

@@ -13,6 +13,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -27,7 +28,7 @@ func Value[S, V any](o *actors.SharedType[S, V]) templ.Component {
 }
 
 //go:noinline
-func valueComponent(def *actors.Definition, p *actors.Projection) templ.Component {
+func valueComponent(def *actors.Definition, p *untyped.Projection) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		f := frameOf(ctx)
 		if err := f.check("value "+def.Name+"."+p.Name, def); err != nil {
@@ -49,12 +50,12 @@ func valueComponent(def *actors.Definition, p *actors.Projection) templ.Componen
 	})
 }
 
-func valueTarget(p *actors.Projection) wire.Target {
+func valueTarget(p *untyped.Projection) wire.Target {
 	return wire.Target{Component: valuePrefix + p.Name}
 }
 
 // value returns the HTML of an observable's value, which has a name in the page.
-func (s *scope) value(p *actors.Projection, name string) (string, error) {
+func (s *scope) value(p *untyped.Projection, name string) (string, error) {
 	v, err := s.state.value(p)
 	if err != nil {
 		return "", err

@@ -20,6 +20,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/views"
@@ -201,7 +202,7 @@ func TestIdempotencyKeyBelongsToOneVisitorAndMessage(t *testing.T) {
 	keys := map[string]bool{}
 	for _, m := range rt.messages {
 		keys[m.IdempotencyKey] = true
-		if strings.Contains(m.IdempotencyKey, "SAME") || actors.CheckKey("key", m.IdempotencyKey) != nil {
+		if strings.Contains(m.IdempotencyKey, "SAME") || untyped.CheckKey("key", m.IdempotencyKey) != nil {
 			t.Errorf("the stored key %q is not a hash", m.IdempotencyKey)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
@@ -61,7 +62,7 @@ func (p *post) accept(result any) {
 		p.goOn(http.StatusOK, result)
 		return
 	}
-	doc, err := actors.EncodeDocument("result", result, 64<<20)
+	doc, err := document.Encode("result", result, 64<<20)
 	if err != nil {
 		p.live.fail(p.w, p.r, err)
 		return

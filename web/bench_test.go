@@ -15,6 +15,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
@@ -29,7 +30,7 @@ func BenchmarkCommitToFrame(b *testing.B) {
 	live := newLive(b, rt)
 	srv := serve(b, live, shop(live))
 	committed := make(chan time.Time, 1)
-	stop := rt.Follow(func(actors.Broadcast) { committed <- time.Now() })
+	stop := rt.Follow(func(untyped.Broadcast) { committed <- time.Now() })
 	defer stop()
 	for i := range pages {
 		add(b, rt, i)

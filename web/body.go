@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/ellipsis"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/internal/viewserver"
 )
 
@@ -135,7 +136,7 @@ func (p *post) decode(into any) (err error) {
 	if d, ok := errors.AsType[*actors.InvalidDocument](err); ok {
 		e := newError(http.StatusUnprocessableEntity, CodeInvalid, err)
 		if p.contentType == jsonType {
-			e.Text = ellipsis.Cut(actors.CleanText(d.Reason, math.MaxInt), 200) // for the author of the program
+			e.Text = ellipsis.Cut(usererror.CleanText(d.Reason, math.MaxInt), 200) // for the author of the program
 		}
 		return e
 	}
@@ -189,7 +190,7 @@ func unreadable(err error) error {
 
 // clip limits how much of a client's text is logged or sent back.
 func clip(s string) string {
-	if s = actors.CleanText(s, 200); len(s) > 100 {
+	if s = usererror.CleanText(s, 200); len(s) > 100 {
 		return strings.ToValidUTF8(s[:100], "") + "…"
 	}
 	return s

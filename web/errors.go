@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Error explains why a request failed. Functions of the application can return one, usually made with Fail, to choose the
@@ -182,7 +183,7 @@ func (l *Live) recoverPanics(h http.HandlerFunc) http.HandlerFunc {
 			case http.ErrAbortHandler: // the handler wants the server to close the connection
 				panic(p)
 			default:
-				l.fail(w, r, actors.NewPanicked(p))
+				l.fail(w, r, usererror.NewPanicked(p))
 			}
 		}()
 		h(w, r)

@@ -19,8 +19,10 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -37,8 +39,8 @@ type fakeRuntime struct {
 	messages  []actors.Call
 	fail      error // if not nil, every AskCall returns it
 	refuse    func(ctx context.Context, r actors.Request) error
-	follow    []func(actors.Broadcast)
-	revoked   []func(actors.Revoked)
+	follow    []func(untyped.Broadcast)
+	revoked   []func(untyped.Revoked)
 	running   chan struct{} // closed when Run begins
 	drained   bool
 }
@@ -98,7 +100,7 @@ func (f *fakeRuntime) AskCall(ctx context.Context, c actors.Call) (json.RawMessa
 	i.keys[c.IdempotencyKey] = outcome{c, result, err}
 	if err == nil {
 		for _, notify := range f.follow {
-			notify(actors.Broadcast{ID: "b" + strconv.FormatInt(i.revision, 10), Actor: at, Instance: "i-" + c.ID,
+			notify(untyped.Broadcast{ID: "b" + strconv.FormatInt(i.revision, 10), Actor: at, Instance: "i-" + c.ID,
 				Revision: i.revision, Previous: i.revision - 1, Message: "m" + strconv.FormatInt(i.revision, 10), Names: names(f.Definition(c.Type))})
 		}
 	}
@@ -123,17 +125,17 @@ func (f *fakeRuntime) turn(i *instance, c actors.Call) (json.RawMessage, error) 
 	if err != nil {
 		return nil, err
 	}
-	out, err := op.Perform(state, &actors.Execution{Context: context.Background(), Now: time.Now(), ActorID: c.ID}, in)
+	out, err := op.Perform(state, &untyped.Execution{Context: context.Background(), Now: time.Now(), ActorID: c.ID}, in)
 	if _, ok := errors.AsType[*actors.Rejected](err); ok {
 		return nil, err
 	}
 	if err != nil {
 		return nil, &actors.MessageFailed{Attempts: 5, Kind: "error"}
 	}
-	if i.state, err = actors.EncodeDocument("state", state, 1<<20); err != nil {
+	if i.state, err = document.Encode("state", state, 1<<20); err != nil {
 		return nil, err
 	}
-	return actors.EncodeDocument("result", out, 1<<20)
+	return document.Encode("result", out, 1<<20)
 }
 
 func (f *fakeRuntime) TellCall(context.Context, actors.Call) (actors.MessageRef, error) {
@@ -194,13 +196,13 @@ func stamp(a actors.Address, i *instance) actors.Stamp {
 	return actors.Stamp{Instance: "i-" + a.ID, Revision: i.revision, Message: "m" + strconv.FormatInt(i.revision, 10)}
 }
 
-func (f *fakeRuntime) Stamps(_ context.Context, of []actors.Address) ([]actors.Progress, error) {
+func (f *fakeRuntime) Stamps(_ context.Context, of []actors.Address) ([]untyped.Progress, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	out := make([]actors.Progress, len(of))
+	out := make([]untyped.Progress, len(of))
 	for n, a := range of {
 		if i := f.instances[a]; i != nil {
-			out[n] = actors.Progress{Stamp: stamp(a, i), Committed: i.revision}
+			out[n] = untyped.Progress{Stamp: stamp(a, i), Committed: i.revision}
 		}
 	}
 	return out, nil
@@ -211,16 +213,16 @@ func (f *fakeRuntime) Revoke(_ context.Context, r actors.Revocation) error {
 	revoked := f.revoked
 	f.mu.Unlock()
 	for _, notify := range revoked {
-		notify(r.Digests())
+		notify(untyped.NewRevoked(r.Principal, r.Session, r.Actor))
 	}
 	return nil
 }
 
-func (f *fakeRuntime) Revocations(context.Context, int64) ([]actors.Revoked, int64, error) {
+func (f *fakeRuntime) Revocations(context.Context, int64) ([]untyped.Revoked, int64, error) {
 	return nil, 0, nil
 }
 
-func (f *fakeRuntime) FollowRevocations(notify func(actors.Revoked)) (stop func()) {
+func (f *fakeRuntime) FollowRevocations(notify func(untyped.Revoked)) (stop func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.revoked = append(f.revoked, notify)
@@ -236,7 +238,7 @@ func (f *fakeRuntime) MaySubscribe(ctx context.Context, r actors.Request) error 
 }
 func (f *fakeRuntime) MayQuery(ctx context.Context, r actors.Request) error { return f.allowed(ctx, r) }
 
-func (f *fakeRuntime) Follow(notify func(actors.Broadcast)) (stop func()) {
+func (f *fakeRuntime) Follow(notify func(untyped.Broadcast)) (stop func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.follow = append(f.follow, notify)

@@ -10,8 +10,8 @@ import (
 
 	"github.com/gorilla/securecookie"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/ellipsis"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // A message waits in a cookie. All tabs of a browser share the cookies, so the client names its tab in a header, and its message gets a
@@ -54,7 +54,7 @@ func (l *Live) Flash(w http.ResponseWriter, r *http.Request, message string) {
 	if tab := r.Header.Get(headerTab); tabName.MatchString(tab) {
 		name = tabCookiePrefix + tab
 	}
-	message = ellipsis.Cut(actors.CleanText(message, math.MaxInt), maxFlashBytes)
+	message = ellipsis.Cut(usererror.CleanText(message, math.MaxInt), maxFlashBytes)
 	value, err := securecookie.EncodeMulti(name, []byte(message), l.flashes...)
 	if err != nil {
 		l.log.Error("a flash message was dropped", "route", routeOf(r), "error", err)

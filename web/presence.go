@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/hub"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/views"
@@ -46,7 +47,7 @@ func (v *visitors) Enter(ctx context.Context, at actors.Address) (hub.Stay, erro
 	if who.ID == "" {
 		return nil, nil
 	}
-	if err := actors.CheckKey("the ID of web.Config.Person", who.ID); err != nil {
+	if err := untyped.CheckKey("the ID of web.Config.Person", who.ID); err != nil {
 		return nil, err
 	}
 	row := store.Present{Person: who.ID, Name: storable(who.Name, store.MaxPersonNameBytes)}

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/web/files"
 )
 
@@ -153,7 +153,7 @@ type testedStore struct{ files.Store }
 func (s testedStore) WriteTestFile(ctx context.Context) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = actors.NewPanicked(p)
+			err = usererror.NewPanicked(p)
 		}
 	}()
 	const content = "Lockstep has written this file to test the store.\n"

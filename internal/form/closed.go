@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
@@ -16,12 +16,12 @@ var closedFields = typeSearch{matches: hasField(member.IsClosed)}
 
 // reportClosedKeys reports the keys of a valid JSON document that name a closed field, as if the input did not have that field. It
 // ignores a key with the field's zero value, which a program sends if it encodes the same struct.
-func (d *decoder) reportClosedKeys(document []byte) error {
+func (d *decoder) reportClosedKeys(doc []byte) error {
 	if !closedFields.finds(d.input.Type()) {
 		return nil
 	}
 	var tree any
-	if err := actors.DecodeDocument("arguments", document, &tree); err != nil {
+	if err := document.Decode("arguments", doc, &tree); err != nil {
 		return err
 	}
 	d.findClosedKeys(d.input.Type(), tree, d.schema.rootPath())
@@ -66,8 +66,8 @@ func isZeroJSON(typ reflect.Type, part any) bool {
 		return true
 	}
 	var zero any
-	document, err := actors.EncodeDocument("arguments", reflect.Zero(typ).Interface(), math.MaxInt)
-	return err == nil && actors.DecodeDocument("arguments", document, &zero) == nil && reflect.DeepEqual(part, zero)
+	doc, err := document.Encode("arguments", reflect.Zero(typ).Interface(), math.MaxInt)
+	return err == nil && document.Decode("arguments", doc, &zero) == nil && reflect.DeepEqual(part, zero)
 }
 
 // clearClosed sets the closed fields in v to zero. It works on the decoded input and not on the request, so it does not matter how a key

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 
@@ -270,7 +271,7 @@ func FuzzForm(f *testing.F) {
 		if in.Picture != nil {
 			t.Fatalf("%q names the file %+v", form, in.Picture)
 		}
-		doc, err := actors.EncodeDocument("arguments", in, 1<<20)
+		doc, err := document.Encode("arguments", in, 1<<20)
 		if err != nil {
 			t.Fatalf("%q was accepted as %+v, which cannot be stored: %v", form, in, err)
 		}
@@ -278,7 +279,7 @@ func FuzzForm(f *testing.F) {
 		if err := actors.DecodeStrict("arguments", doc, &again, 1<<20); err != nil {
 			t.Fatalf("%q: %s: %v", form, doc, err)
 		}
-		twice, err := actors.EncodeDocument("arguments", again, 1<<20)
+		twice, err := document.Encode("arguments", again, 1<<20)
 		if err != nil || string(twice) != string(doc) {
 			t.Fatalf("%q: %s is decoded as %s, %v", form, doc, twice, err)
 		}

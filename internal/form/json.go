@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
@@ -46,8 +47,8 @@ func (s *Schema) DecodeJSON(body []byte, o Options, into any) (Result, error) {
 
 // DecodeStoredJSON is DecodeJSON without [Schema.ReadEntries], for a document that repeats stored values.
 func (s *Schema) DecodeStoredJSON(body []byte, o Options, into any) (Result, error) {
-	document := bytes.TrimPrefix(body, []byte("\ufeff")) // what DecodeStrict reads
-	if _, none := into.(*actors.None); none && len(document) == 0 {
+	doc := bytes.TrimPrefix(body, []byte("\ufeff")) // what DecodeStrict reads
+	if _, none := into.(*actors.None); none && len(doc) == 0 {
 		return Result{}, nil
 	}
 	d := s.newDecoder(o, into)
@@ -55,13 +56,13 @@ func (s *Schema) DecodeStoredJSON(body []byte, o Options, into any) (Result, err
 	if refusal := actors.DecodeStrict("arguments", body, into, limit); refusal != nil {
 		d.input.SetZero()
 		search := jsonSearch{decoder: d, left: maxSearchedBytes}
-		if actors.CheckDocument("arguments", document, limit) != nil || !search.run(document) {
+		if document.Check("arguments", doc, limit) != nil || !search.run(doc) {
 			d.input.SetZero()
 			return Result{}, cmp.Or(search.panicked, refusal)
 		}
 	}
 	clearClosed(d.input, visits{})
-	if err := d.reportClosedKeys(document); err != nil {
+	if err := d.reportClosedKeys(doc); err != nil {
 		return Result{}, err
 	}
 	d.removeFiles()
@@ -79,13 +80,13 @@ type jsonSearch struct {
 }
 
 // run reports whether the problems explain why the document does not decode. There are none if its only fault was an empty file.
-func (s *jsonSearch) run(document []byte) bool {
-	document = bytes.TrimSpace(document)
+func (s *jsonSearch) run(doc []byte) bool {
+	doc = bytes.TrimSpace(doc)
 	switch {
 	case s.schema.single != nil:
-		s.descend(s.input, document, "value", "")
-	case document[0] == '{':
-		s.searchObject(allocate(s.input), document, "")
+		s.descend(s.input, doc, "value", "")
+	case doc[0] == '{':
+		s.searchObject(allocate(s.input), doc, "")
 	default:
 		return false
 	}
@@ -93,12 +94,12 @@ func (s *jsonSearch) run(document []byte) bool {
 }
 
 // fails decodes a document into v, and reports whether v has refused it. After the search has stopped, it does nothing.
-func (s *jsonSearch) fails(v reflect.Value, document []byte) bool {
-	s.left -= len(document) + attemptBytes
+func (s *jsonSearch) fails(v reflect.Value, doc []byte) bool {
+	s.left -= len(doc) + attemptBytes
 	if s.stopped = s.stopped || s.left < 0 || len(s.Problems) >= maxJSONProblems; s.stopped {
 		return false
 	}
-	err := actors.DecodeStrict("arguments", document, v.Addr().Interface(), math.MaxInt)
+	err := actors.DecodeStrict("arguments", doc, v.Addr().Interface(), math.MaxInt)
 	if invalid, ok := errors.AsType[*actors.InvalidDocument](err); ok && invalid.Panic != nil {
 		s.stopped, s.panicked = true, err
 		return false
@@ -107,29 +108,29 @@ func (s *jsonSearch) fails(v reflect.Value, document []byte) bool {
 }
 
 // descend finds out why v has refused a document. What is wrong stays zero in v.
-func (s *jsonSearch) descend(v reflect.Value, document []byte, name string, tag reflect.StructTag) {
+func (s *jsonSearch) descend(v reflect.Value, doc []byte, name string, tag reflect.StructTag) {
 	v.SetZero()
 	typ := member.Indirect(v.Type())
 	switch {
 	case member.IsFile(typ) || typ.Kind() == reflect.Slice && member.IsFile(member.Indirect(typ.Elem())):
-		if !isBlankJSON(document) {
+		if !isBlankJSON(doc) {
 			s.reportAt(name, notUploaded)
 		}
 	case member.DecodesItself(typ):
-		s.reportAt(name, s.selfFault(typ, document))
-	case document[0] == '{' && (typ.Kind() == reflect.Struct || isStringMap(typ)):
-		s.searchObject(allocate(v), document, name+".")
-	case document[0] == '[' && typ.Kind() == reflect.Slice:
-		s.searchList(allocate(v), document, name)
+		s.reportAt(name, s.selfFault(typ, doc))
+	case doc[0] == '{' && (typ.Kind() == reflect.Struct || isStringMap(typ)):
+		s.searchObject(allocate(v), doc, name+".")
+	case doc[0] == '[' && typ.Kind() == reflect.Slice:
+		s.searchList(allocate(v), doc, name)
 	default:
-		s.reportAt(name, typeFault(typ, document, tag))
+		s.reportAt(name, typeFault(typ, doc, tag))
 	}
 }
 
 // searchObject decodes the members of an object into a struct or a map.
-func (s *jsonSearch) searchObject(v reflect.Value, document []byte, prefix string) {
+func (s *jsonSearch) searchObject(v reflect.Value, doc []byte, prefix string) {
 	var object map[string]json.RawMessage
-	_ = json.Unmarshal(document, &object) // it is a well-formed object
+	_ = json.Unmarshal(doc, &object) // it is a well-formed object
 	for _, key := range slices.Sorted(maps.Keys(object)) {
 		if s.stopped {
 			return
@@ -151,9 +152,9 @@ func (s *jsonSearch) searchObject(v reflect.Value, document []byte, prefix strin
 }
 
 // searchList decodes the elements of an array into a slice. The problem of an element that is not a row belongs to the slice, as in a form.
-func (s *jsonSearch) searchList(v reflect.Value, document []byte, name string) {
+func (s *jsonSearch) searchList(v reflect.Value, doc []byte, name string) {
 	var elements []json.RawMessage
-	_ = json.Unmarshal(document, &elements) // it is a well-formed array
+	_ = json.Unmarshal(doc, &elements) // it is a well-formed array
 	v.Set(reflect.MakeSlice(v.Type(), len(elements), len(elements)))
 	_, isRow := member.StructOf(v.Type().Elem())
 	before := len(s.Problems)
@@ -176,16 +177,16 @@ func isStringMap(typ reflect.Type) bool {
 }
 
 // isBlankJSON reports whether a document is a blank string, or an array of those.
-func isBlankJSON(document []byte) bool {
+func isBlankJSON(doc []byte) bool {
 	all := []string{""}
-	if document[0] == '[' {
-		return json.Unmarshal(document, &all) == nil && isBlank(all...)
+	if doc[0] == '[' {
+		return json.Unmarshal(doc, &all) == nil && isBlank(all...)
 	}
-	return json.Unmarshal(document, &all[0]) == nil && isBlank(all...)
+	return json.Unmarshal(doc, &all[0]) == nil && isBlank(all...)
 }
 
 // selfFault returns the fault for a document that a type has refused which decodes itself.
-func (s *jsonSearch) selfFault(typ reflect.Type, document []byte) (f *fault) {
+func (s *jsonSearch) selfFault(typ reflect.Type, doc []byte) (f *fault) {
 	if typ == timeType {
 		return notTime.with("2026-03-24T09:05:00Z")
 	}
@@ -195,21 +196,21 @@ func (s *jsonSearch) selfFault(typ reflect.Type, document []byte) (f *fault) {
 			f = notValid
 		}
 	}()
-	if refusal := json.Unmarshal(document, reflect.New(typ).Interface()); refusal != nil {
+	if refusal := json.Unmarshal(doc, reflect.New(typ).Interface()); refusal != nil {
 		return faultOf(refusal)
 	}
 	return otherJSONType.with(`"text"`)
 }
 
 // typeFault returns the fault for a document that does not fit a type without methods.
-func typeFault(typ reflect.Type, document []byte, tag reflect.StructTag) *fault {
+func typeFault(typ reflect.Type, doc []byte, tag reflect.StructTag) *fault {
 	v, example := reflect.New(typ).Elem(), "{}"
 	var outOfRange *fault
 	switch {
 	case v.CanInt(), v.CanUint():
-		example, outOfRange = "12", setWhole(v, string(document), numberStyle{marks: pointMarks})
+		example, outOfRange = "12", setWhole(v, string(doc), numberStyle{marks: pointMarks})
 	case v.CanFloat(), typ == numberType:
-		example, outOfRange = "12.5", setFloat(v, string(document), numberStyle{marks: pointMarks})
+		example, outOfRange = "12.5", setFloat(v, string(doc), numberStyle{marks: pointMarks})
 	case v.Kind() == reflect.Bool:
 		example = "true"
 	case v.Kind() == reflect.String:
@@ -220,7 +221,7 @@ func typeFault(typ reflect.Type, document []byte, tag reflect.StructTag) *fault 
 	if slices.Contains(strings.Split(tag.Get("json"), ",")[1:], "string") {
 		return otherJSONType.with(strconv.Quote(example))
 	}
-	if outOfRange != nil && document[0] != '"' {
+	if outOfRange != nil && doc[0] != '"' {
 		return outOfRange
 	}
 	return otherJSONType.with(example)

@@ -3,8 +3,8 @@ package form
 import (
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Problem says why a field could not be decoded.
@@ -137,7 +137,7 @@ func (d *decoder) reportAt(name string, f *fault) {
 
 // clip limits how much of a client's text is logged or sent back.
 func clip(s string) string {
-	if s = actors.CleanText(s, 200); len(s) > 100 {
+	if s = usererror.CleanText(s, 200); len(s) > 100 {
 		return strings.ToValidUTF8(s[:100], "") + "…"
 	}
 	return s

@@ -9,7 +9,9 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/ellipsis"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // maxMessageBytes limits the message of a type that decodes itself, as actors.Problems limits those of Validate.
@@ -37,7 +39,7 @@ func unmarshal(v reflect.Value, text, language string) (f *fault, err error) {
 
 // panicError returns the error for a panic of a type that decodes itself. Call it in the deferred function that has recovered.
 func panicError(what string, value any) error {
-	panicked := actors.NewPanicked(value)
+	panicked := usererror.NewPanicked(value)
 	return &actors.InvalidDocument{What: what, Reason: "decoding it panicked: " + panicked.Value, Panic: panicked}
 }
 
@@ -45,7 +47,7 @@ func panicError(what string, value any) error {
 // Other errors are for programmers, and cannot be translated.
 func faultOf(refusal error) *fault {
 	if rejected, ok := errors.AsType[*actors.Rejected](refusal); ok && rejected.Message != "" {
-		return refusedByType.with(ellipsis.Cut(actors.CleanText(rejected.Message, math.MaxInt), maxMessageBytes))
+		return refusedByType.with(ellipsis.Cut(usererror.CleanText(rejected.Message, math.MaxInt), maxMessageBytes))
 	}
 	return notValid
 }
@@ -61,7 +63,7 @@ func callUnmarshalers(v reflect.Value, text, language string) error {
 	fromText, takesText := v.Addr().Interface().(encoding.TextUnmarshaler)
 	var refusal error
 	if takesJSON {
-		quoted, err := actors.EncodeDocument("form", text, math.MaxInt)
+		quoted, err := document.Encode("form", text, math.MaxInt)
 		if err != nil {
 			return err
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/hub/topic"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -25,7 +26,7 @@ type testApp struct {
 
 	mu        sync.Mutex
 	rows      map[actors.Address]*row
-	follow    map[int]func(actors.Broadcast)
+	follow    map[int]func(untyped.Broadcast)
 	next      int
 	polls     bool // pages use long polls instead of sockets
 	reads     int  // snapshots
@@ -35,15 +36,15 @@ type testApp struct {
 	renders   map[string]int
 	readErr   error
 	allow     func(ctx context.Context, r actors.Request) error // both policies; nil allows
-	deliver   func(tell func(actors.Broadcast), b actors.Broadcast)
+	deliver   func(tell func(untyped.Broadcast), b untyped.Broadcast)
 	parts     map[string]part
 	beforeGet func() // runs at the start of every read, outside the lock
 	afterGet  func() // runs at its end
 
 	mixed        bool // builds are at work on the database
 	askedMixed   int
-	withdrawn    []actors.Revoked
-	revoking     map[int]func(actors.Revoked)
+	withdrawn    []untyped.Revoked
+	revoking     map[int]func(untyped.Revoked)
 	revokedReads int
 }
 
@@ -76,8 +77,8 @@ func roleOf(ctx context.Context) string { return strings.TrimRight(viewerOf(ctx)
 var errRefused = fmt.Errorf("no: %w", actors.ErrUnauthorized)
 
 func newTestApp() *testApp {
-	w := &testApp{rows: map[actors.Address]*row{}, follow: map[int]func(actors.Broadcast){}, revoking: map[int]func(actors.Revoked){}, renders: map[string]int{}}
-	w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) { tell(b) }
+	w := &testApp{rows: map[actors.Address]*row{}, follow: map[int]func(untyped.Broadcast){}, revoking: map[int]func(untyped.Revoked){}, renders: map[string]int{}}
+	w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) { tell(b) }
 	value := func(name string) func(context.Context, wire.RenderRequest, state) (string, []wire.Target, error) {
 		return func(_ context.Context, r wire.RenderRequest, s state) (string, []wire.Target, error) {
 			return fmt.Sprintf("%s %d", html.EscapeString(r.Target.Key), s[name]), nil, nil
@@ -147,7 +148,7 @@ func (w *testApp) commit(a actors.Address, c change) {
 		w.mu.Unlock()
 		return
 	}
-	b := actors.Broadcast{ID: fmt.Sprint(w.next), Actor: a, Instance: r.Instance, Revision: r.Revision, Previous: r.Broadcast, Message: r.Message, Names: c.names}
+	b := untyped.Broadcast{ID: fmt.Sprint(w.next), Actor: a, Instance: r.Instance, Revision: r.Revision, Previous: r.Broadcast, Message: r.Message, Names: c.names}
 	r.Broadcast, r.broadcastBy = r.Revision, r.Message
 	w.mu.Unlock()
 	if !c.lost {
@@ -155,9 +156,9 @@ func (w *testApp) commit(a actors.Address, c change) {
 	}
 }
 
-func (w *testApp) tell(b actors.Broadcast) {
+func (w *testApp) tell(b untyped.Broadcast) {
 	w.mu.Lock()
-	followers := make([]func(actors.Broadcast), 0, len(w.follow))
+	followers := make([]func(untyped.Broadcast), 0, len(w.follow))
 	for _, f := range w.follow {
 		followers = append(followers, f)
 	}
@@ -244,17 +245,17 @@ func cmpErr(errs ...error) error {
 	return errs[i]
 }
 
-func (w *testApp) Stamps(_ context.Context, of []actors.Address) ([]actors.Progress, error) {
+func (w *testApp) Stamps(_ context.Context, of []actors.Address) ([]untyped.Progress, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.compares++
 	if w.readErr != nil {
 		return nil, w.readErr
 	}
-	stamps := make([]actors.Progress, len(of))
+	stamps := make([]untyped.Progress, len(of))
 	for i, a := range of {
 		if r := w.rows[a]; r != nil {
-			stamps[i] = actors.Progress{
+			stamps[i] = untyped.Progress{
 				Stamp: actors.Stamp{Instance: r.Instance, Revision: r.Broadcast, Message: r.broadcastBy}, Committed: r.Revision,
 			}
 		}
@@ -301,7 +302,7 @@ func (w *testApp) Revoke(_ context.Context, r actors.Revocation) error {
 	return nil
 }
 
-func (w *testApp) hearRevoked(r actors.Revoked) {
+func (w *testApp) hearRevoked(r untyped.Revoked) {
 	w.mu.Lock()
 	all := slices.Collect(maps.Values(w.revoking))
 	w.mu.Unlock()
@@ -311,8 +312,8 @@ func (w *testApp) hearRevoked(r actors.Revoked) {
 }
 
 // revokeElsewhere makes a revocation in another process, which may send a hint.
-func (w *testApp) revokeElsewhere(r actors.Revocation, hint bool) actors.Revoked {
-	d := r.Digests()
+func (w *testApp) revokeElsewhere(r actors.Revocation, hint bool) untyped.Revoked {
+	d := untyped.NewRevoked(r.Principal, r.Session, r.Actor)
 	w.with(func() {
 		w.next++
 		d.ID, d.Position = fmt.Sprintf("revocation-%d", w.next), 1
@@ -322,12 +323,12 @@ func (w *testApp) revokeElsewhere(r actors.Revocation, hint bool) actors.Revoked
 		w.withdrawn = append(w.withdrawn, d)
 	})
 	if hint {
-		w.hearRevoked(actors.Revoked{})
+		w.hearRevoked(untyped.Revoked{})
 	}
 	return d
 }
 
-func (w *testApp) Revocations(_ context.Context, after int64) (list []actors.Revoked, newest int64, err error) {
+func (w *testApp) Revocations(_ context.Context, after int64) (list []untyped.Revoked, newest int64, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.revokedReads++
@@ -342,7 +343,7 @@ func (w *testApp) Revocations(_ context.Context, after int64) (list []actors.Rev
 	return list, newest, nil
 }
 
-func (w *testApp) FollowRevocations(heard func(actors.Revoked)) (stop func()) {
+func (w *testApp) FollowRevocations(heard func(untyped.Revoked)) (stop func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.next++
@@ -358,7 +359,7 @@ func (w *testApp) FollowRevocations(heard func(actors.Revoked)) (stop func()) {
 func (w *testApp) MaySubscribe(ctx context.Context, r actors.Request) error { return w.ask(ctx, r) }
 func (w *testApp) MayQuery(ctx context.Context, r actors.Request) error     { return w.ask(ctx, r) }
 
-func (w *testApp) Follow(news func(actors.Broadcast)) (stop func()) {
+func (w *testApp) Follow(news func(untyped.Broadcast)) (stop func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.next++

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // While another build uses the database, commits without a broadcast or with incomplete names are found, and everything is rendered once.
@@ -30,7 +30,7 @@ func TestC1_AnotherBuildsCommitsAreFound(t *testing.T) {
 		}
 
 		// This build commits on top of a commit of the other build that had no broadcast, before any comparison.
-		w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) { b.Inherited = true; tell(b) }
+		w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) { b.Inherited = true; tell(b) }
 		w.commit(cart("a"), change{set: state{"m": 3}, quiet: true})
 		w.set(cart("a"), "n", 4)
 		settle()
@@ -64,7 +64,7 @@ func TestC1_SilentCommitsOfOneBuildCostNothing(t *testing.T) {
 		if n := w.count(&w.reads) - reads; n != 0 {
 			t.Errorf("%d snapshots read", n)
 		}
-		w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) { b.Inherited = true; tell(b) }
+		w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) { b.Inherited = true; tell(b) }
 		rendered := w.rendered("m")
 		w.set(cart("a"), "n", 99)
 		settle()

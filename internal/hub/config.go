@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/hub/topic"
 	"github.com/lockstep-go/lockstep/internal/origin"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
 )
@@ -27,14 +28,14 @@ type Source interface {
 	// Follow calls notify for every broadcast that this process learns of, until stop is called. Those of this process arrive in order
 	// for each actor. Hints of other processes may be late, repeated or wrong; they have no names, and Previous equals Revision. notify
 	// returns quickly.
-	Follow(notify func(actors.Broadcast)) (stop func())
+	Follow(notify func(untyped.Broadcast)) (stop func())
 
 	// Revoke stores a revocation for every hub that uses the database. Hubs of this process are notified before it returns.
 	Revoke(ctx context.Context, r actors.Revocation) error
 	// Revocations returns some of those after a position, in order and without gaps, and the newest position.
-	Revocations(ctx context.Context, after int64) (list []actors.Revoked, newest int64, err error)
+	Revocations(ctx context.Context, after int64) (list []untyped.Revoked, newest int64, err error)
 	// FollowRevocations calls notify for each revocation of this process, and with a zero value if another process may have made one.
-	FollowRevocations(notify func(actors.Revoked)) (stop func())
+	FollowRevocations(notify func(untyped.Revoked)) (stop func())
 	// FollowIdentity calls changed after each change of the rows of a principal or a session, until stop is called.
 	FollowIdentity(principal, session string, changed func()) (stop func())
 

@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -223,7 +223,7 @@ func TestR08_BroadcastWithoutACommitShowsNothing(t *testing.T) {
 		settle()
 		// A turn that lost its lease may have sent a row that the database does not have.
 		snap := w.snapshot(cart("a"))
-		h.tell(actors.Broadcast{Actor: cart("a"), Instance: snap.Instance, Revision: snap.Revision + 5, Previous: snap.Broadcast, Message: "lost", Names: []string{"n"}})
+		h.tell(untyped.Broadcast{Actor: cart("a"), Instance: snap.Instance, Revision: snap.Revision + 5, Previous: snap.Broadcast, Message: "lost", Names: []string{"n"}})
 		settle()
 		for _, f := range p.received("f") {
 			if f.HTML != w.fresh("x", cart("a"), tN) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/hub"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -134,9 +135,9 @@ func TestC1_CommitUpdatesOnlyWhatItNames(t *testing.T) {
 func TestC1_LateBroadcastStillUpdatesWhatItNames(t *testing.T) {
 	onBothTransports(t, func(t *testing.T, w *testApp) {
 		h := open(t, w, noCompare)
-		var late []actors.Broadcast
+		var late []untyped.Broadcast
 		hold := false
-		w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) {
+		w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) {
 			if hold {
 				late = append(late, b)
 				return
@@ -169,8 +170,8 @@ func TestC1_UpdateInAnAnswerIsNotSentAgain(t *testing.T) {
 		}
 		first.subscribe("s")
 		synctest.Wait()
-		var late []actors.Broadcast
-		w.deliver = func(_ func(actors.Broadcast), b actors.Broadcast) { late = append(late, b) }
+		var late []untyped.Broadcast
+		w.deliver = func(_ func(untyped.Broadcast), b untyped.Broadcast) { late = append(late, b) }
 		w.set(cart("a"), "n", 2)
 		answering, told := make(chan struct{}), make(chan struct{})
 		var once sync.Once
@@ -348,7 +349,7 @@ func (w *testApp) holdRenders(component string) (release func()) {
 	return func() { close(released) }
 }
 
-func (w *testApp) tellFirst(late *[]actors.Broadcast) {
+func (w *testApp) tellFirst(late *[]untyped.Broadcast) {
 	b := (*late)[0]
 	*late = (*late)[1:]
 	for _, f := range w.follow {
@@ -447,8 +448,8 @@ func TestC2_R04_R05_LateAndRepeatedBroadcastsChangeNothing(t *testing.T) {
 		p.get("s", cart("a"), tN, tM)
 		p.subscribe("s")
 		settle()
-		var rows []actors.Broadcast
-		w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) { rows = append(rows, b) }
+		var rows []untyped.Broadcast
+		w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) { rows = append(rows, b) }
 		w.set(cart("a"), "n", 2)
 		w.set(cart("a"), "n", 3)
 		h.tell(rows[1], rows[0], rows[1], rows[0])
@@ -477,7 +478,7 @@ func TestC2_R04_R05_LateAndRepeatedBroadcastsChangeNothing(t *testing.T) {
 	})
 }
 
-func (h *testHub) tell(rows ...actors.Broadcast) {
+func (h *testHub) tell(rows ...untyped.Broadcast) {
 	h.w.mu.Lock()
 	follow := h.w.follow
 	h.w.mu.Unlock()
@@ -581,7 +582,7 @@ func TestC2_LostRevisionWhoseBroadcastWasLostToo(t *testing.T) {
 		first.subscribe("s")
 		synctest.Wait()
 		restore := w.backup(cart("a"))
-		w.deliver = func(func(actors.Broadcast), actors.Broadcast) {}
+		w.deliver = func(func(untyped.Broadcast), untyped.Broadcast) {}
 		w.set(cart("a"), "n", 2)
 		second := h.browse("bob")
 		second.get("s", cart("a"), tN)

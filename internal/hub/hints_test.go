@@ -6,19 +6,20 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // hint returns the notification about another process's broadcast. It has no names and covers no revisions.
-func hint(a actors.Address, instance string, revision int64) actors.Broadcast {
-	return actors.Broadcast{Actor: a, Instance: instance, Revision: revision, Previous: revision}
+func hint(a actors.Address, instance string, revision int64) untyped.Broadcast {
+	return untyped.Broadcast{Actor: a, Instance: instance, Revision: revision, Previous: revision}
 }
 
 // A hint about another process's commit makes pages current at once. Repeated, old and wrong hints change nothing on the page.
 func TestC1_C2_HintsOfOtherProcesses(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
-		var told []actors.Broadcast
+		var told []untyped.Broadcast
 		silent := true
-		w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) {
+		w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) {
 			told = append(told, b)
 			if !silent {
 				tell(hint(b.Actor, b.Instance, b.Revision))
@@ -38,7 +39,7 @@ func TestC1_C2_HintsOfOtherProcesses(t *testing.T) {
 		p.wantFresh("s", tN, tM)
 
 		reads := w.count(&w.reads)
-		tellAll := func(all ...actors.Broadcast) {
+		tellAll := func(all ...untyped.Broadcast) {
 			for _, b := range all {
 				w.mu.Lock()
 				for _, tell := range w.follow {
@@ -74,7 +75,7 @@ func TestC1_C2_HintsOfOtherProcesses(t *testing.T) {
 // If all hints are lost, pages are current within one comparison and a second.
 func TestC1_LostHintsAreFoundByComparing(t *testing.T) {
 	onBothTransports(t, func(t *testing.T, w *testApp) {
-		w.deliver = func(func(actors.Broadcast), actors.Broadcast) {}
+		w.deliver = func(func(untyped.Broadcast), untyped.Broadcast) {}
 		h := open(t, w)
 		p := h.browse("alice")
 		p.get("s", cart("a"), tN, tM)
@@ -94,7 +95,7 @@ func TestC3_SnapshotThatIsAheadOfItsBroadcastIsShownCompletely(t *testing.T) {
 		p.subscribe("s")
 		settle()
 		var notifications []func()
-		w.deliver = func(notify func(actors.Broadcast), b actors.Broadcast) {
+		w.deliver = func(notify func(untyped.Broadcast), b untyped.Broadcast) {
 			notifications = append(notifications, func() { notify(b) })
 		}
 		w.set(cart("a"), "n", 41)
@@ -112,7 +113,7 @@ func TestC3_SnapshotThatIsAheadOfItsBroadcastIsShownCompletely(t *testing.T) {
 func TestC1_ComparisonWaitsForBroadcastsOnTheirWay(t *testing.T) {
 	for name, spoil := range map[string]func(w *testApp){
 		"still to come": func(w *testApp) {
-			w.deliver = func(tell func(actors.Broadcast), b actors.Broadcast) {
+			w.deliver = func(tell func(untyped.Broadcast), b untyped.Broadcast) {
 				time.AfterFunc(30*time.Millisecond, func() { tell(b) })
 			}
 			w.set(cart("a"), "n", 2)

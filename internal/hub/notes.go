@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
 )
@@ -150,7 +151,7 @@ func (p *page) id() wire.PageID {
 func (p *page) describe(now time.Time) pagereport.Detail {
 	n, out := &p.notes, p.out.Status()
 	d := pagereport.Detail{Serial: n.serial}
-	d.Connection = pagereport.Connection{User: actors.CleanText(p.who.Principal, maxUser), Transport: "socket", Age: now.Sub(n.opened), Unsent: out.Unsent}
+	d.Connection = pagereport.Connection{User: usererror.CleanText(p.who.Principal, maxUser), Transport: "socket", Age: now.Sub(n.opened), Unsent: out.Unsent}
 	if p.polls() {
 		d.Transport = "poll"
 	}

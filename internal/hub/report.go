@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/hub/topic"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
 )
@@ -205,6 +206,6 @@ func (r reporter) subscriptionsOf(p *page) (list []topic.Status) {
 	return list
 }
 
-func sessionOf(who realtime.Identity) actors.Revoked {
-	return actors.Revocation{Principal: who.Principal, Session: who.Session}.Digests()
+func sessionOf(who realtime.Identity) untyped.Revoked {
+	return untyped.NewRevoked(who.Principal, who.Session, actors.Address{})
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/hub/guard"
 	"github.com/lockstep-go/lockstep/internal/hub/outbox"
 	"github.com/lockstep-go/lockstep/internal/hub/topic"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/realtime"
 )
 
@@ -42,7 +43,7 @@ type revocations struct {
 }
 
 // notifyRevoked receives a revocation of this process, or a zero value if another process may have made one.
-func (h *Hub) notifyRevoked(r actors.Revoked) {
+func (h *Hub) notifyRevoked(r untyped.Revoked) {
 	if r.ID != "" {
 		h.revoked.own.Store(r.ID, true)
 		h.withdraw(r)
@@ -68,7 +69,7 @@ func (h *Hub) readRevocations(ctx context.Context) error {
 		if !v.known {
 			after = math.MaxInt64 - 1 // returns the newest position only
 		}
-		var list []actors.Revoked
+		var list []untyped.Revoked
 		var newest int64
 		err := guard.Call(ctx, callTimeout, func(ctx context.Context) (err error) {
 			list, newest, err = h.cfg.Source.Revocations(ctx, after)
@@ -85,7 +86,7 @@ func (h *Hub) readRevocations(ctx context.Context) error {
 		if !v.known || replaced || newest < v.last || len(list) > 0 && list[0].Position != v.last+1 {
 			// Some were not read: this is the first read, old ones were deleted, or the database was restored.
 			v.known, v.last, v.lastID = true, newest, ""
-			h.withdraw(actors.Revoked{})
+			h.withdraw(untyped.Revoked{})
 			return nil
 		}
 		if len(list) == 0 {
@@ -101,7 +102,7 @@ func (h *Hub) readRevocations(ctx context.Context) error {
 }
 
 // withdraw makes the pages that a revocation names ask again. The zero value names all pages.
-func (h *Hub) withdraw(r actors.Revoked) {
+func (h *Hub) withdraw(r untyped.Revoked) {
 	names := func(p *page) bool { return r.Names(p.who.Principal, p.who.Session) }
 	if r.Actor != "" {
 		h.cfg.Metrics.Count(realtime.CountRevocations, "actor", 1)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/hub"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
 )
@@ -170,10 +171,10 @@ func TestC4_R39_ConnectionsAfterTheRevocationStay(t *testing.T) {
 // If a hub may have missed revocations, because they were deleted or the database was restored, all pages reconnect.
 func TestC4_R39_PagesReconnectIfRevocationsWereMissed(t *testing.T) {
 	for name, miss := range map[string]func(w *testApp){
-		"deleted":  func(w *testApp) { w.withdrawn = []actors.Revoked{{Position: 9, ID: "nine", Session: "x"}} },
+		"deleted":  func(w *testApp) { w.withdrawn = []untyped.Revoked{{Position: 9, ID: "nine", Session: "x"}} },
 		"restored": func(w *testApp) { w.withdrawn = w.withdrawn[:1] },
 		"restored, and the same position reached again": func(w *testApp) {
-			w.withdrawn[2] = actors.Revoked{Position: 3, ID: "after the restore", Session: "x"}
+			w.withdrawn[2] = untyped.Revoked{Position: 3, ID: "after the restore", Session: "x"}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
 )
@@ -120,7 +120,7 @@ func (s *schedule) reconnect(p *page) {
 }
 
 // spoil loses, repeats and delays notifications, or replaces them by hints of another process, which may be wrong.
-func (s *schedule) spoil(tell func(actors.Broadcast), b actors.Broadcast) {
+func (s *schedule) spoil(tell func(untyped.Broadcast), b untyped.Broadcast) {
 	switch s.rnd.IntN(9) {
 	case 0: // lost
 	case 1:

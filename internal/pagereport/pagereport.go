@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Hub is a hub of live pages. Its methods can be called concurrently, and never wait for policies or components.
@@ -157,8 +158,8 @@ func Compare(a, b Connection) int {
 // Detail is all that a hub knows about why a page is stale.
 type Detail struct {
 	Connection
-	Serial  uint32         `json:"serial"`  // random for each connection; 0 if it has ended
-	Session actors.Revoked `json:"session"` // the digests that revoke the page's session; zero for a stranger
+	Serial  uint32          `json:"serial"`  // random for each connection; 0 if it has ended
+	Session untyped.Revoked `json:"session"` // the digests that revoke the page's session; zero for a stranger
 
 	// Actor is the one that the cause is about, or any actor of the page if the cause is about all of them.
 	Actor     actors.Address `json:"actor,omitzero"`

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // ErrActionEnded reports that a commit action ended its transaction, or ignored an error that ended it.
@@ -65,7 +66,7 @@ func (f *Flush) ActionCommit() (*Commit, error) {
 const actionGracePeriod = 100 * time.Millisecond
 
 // Act runs the commit action in tx. The error is an *ActionFailed; classify interprets the database's errors for it. The
-// deadline of ctx is the write limit, with a *WriteLimit as its cause. The action receives ctx marked by actors.WithTransaction.
+// deadline of ctx is the write limit, with a *WriteLimit as its cause. The action receives ctx marked by untyped.WithTransaction.
 //
 // If the action does not return soon after ctx ends, Act returns without it. The action may use tx until returned is closed.
 func (c *Commit) Act(ctx context.Context, tx actors.Tx, classify func(error) ActionError) (returned <-chan struct{}, err error) {
@@ -73,7 +74,7 @@ func (c *Commit) Act(ctx context.Context, tx actors.Tx, classify func(error) Act
 	var failure *ActionFailed
 	go func() {
 		defer close(done)
-		if err := c.Action(actors.WithTransaction(ctx), tx); err != nil {
+		if err := c.Action(untyped.WithTransaction(ctx), tx); err != nil {
 			failure = &ActionFailed{Cause: err}
 			failure.classify(classify)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Effect is a row of the effect outbox.
@@ -135,7 +136,7 @@ type Send struct {
 }
 
 // Broadcast describes what a commit changed (G27).
-type Broadcast = actors.Broadcast
+type Broadcast = untyped.Broadcast
 
 // RetryAfter returns how long an outbox row waits after a failed try: backoff, doubled for each of the failed tries before it,
 // up to a minute.

@@ -3,14 +3,14 @@ package store
 import (
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // QueueClaim takes due effects of a queue with limits (F25 to F31).
 type QueueClaim struct {
 	Queue        string
-	Total        actors.Limit // of the queue
-	PerPartition actors.Limit
+	Total        untyped.Limit // of the queue
+	PerPartition untyped.Limit
 
 	Owner string
 	Slots int           // effects that the owner can start

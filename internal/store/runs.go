@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // RunChange is what a turn did with the run of its actor (F2, F5).
@@ -29,7 +30,7 @@ const CompensationFailed = "compensation failed"
 // BlocksRun reports whether the first message of an actor with an unfinished run blocks that run (F12): the end of a step has failed, or another
 // message is kept although it has used its attempts.
 func BlocksRun(operation string, attempts, maxAttempts int) bool {
-	return attempts > 0 && (actors.IsInternal(operation) || attempts >= maxAttempts)
+	return attempts > 0 && (untyped.IsInternal(operation) || attempts >= maxAttempts)
 }
 
 // Run is the latest run of an actor.

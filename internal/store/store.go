@@ -36,6 +36,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var (
@@ -62,7 +63,7 @@ const (
 	Busy Outcome = "busy"
 	// Duplicate: the idempotency key, or the message id itself, was stored before; the item holds that message.
 	Duplicate Outcome = "duplicate"
-	// Joined: the result of a step was added to the message before it (actors.JoinResults), whose sequence the item holds.
+	// Joined: the result of a step was added to the message before it (untyped.JoinResults), whose sequence the item holds.
 	Joined Outcome = "joined"
 	// Conflict: the idempotency key was used with another operation or other arguments.
 	Conflict Outcome = "conflict"
@@ -118,7 +119,7 @@ type Message struct {
 	Rejection      json.RawMessage // of a rejected one: an encoded actors.Rejected
 	ErrorKind      string          // of the last failed attempt
 	Meta           json.RawMessage // metadata such as the trace parent, or nil
-	Caller         json.RawMessage // the step of a run that waits for the end, for actors.Answer; nil if none does
+	Caller         json.RawMessage // the step of a run that waits for the end, for Answer; nil if none does
 	Priority       int             // negative before 0, positive after it
 	Queued         bool            // only from Deliver: it waits behind another message or for its actor to be resumed, or was Joined
 }
@@ -237,7 +238,7 @@ type Commit struct {
 
 	// Action, if not nil, is application code that runs inside the transaction after the fence was checked. Its writes commit
 	// atomically with the turn. Such a commit must be the only item in its flush. The action receives a transaction like those from
-	// the driver's Tx, and cannot end it. Its ctx is marked by actors.WithTransaction and ends at the driver's WriteLimit. The
+	// the driver's Tx, and cannot end it. Its ctx is marked by untyped.WithTransaction and ends at the driver's WriteLimit. The
 	// action must not panic. It may run again if the transaction is retried.
 	Action func(ctx context.Context, tx actors.Tx) error
 
@@ -454,19 +455,19 @@ type Store interface {
 	Snapshots(ctx context.Context, keys []Key) ([]actors.Snapshot, error)
 	// Stamps reads, for each key, the stamp of the last broadcast (instance, broadcast revision, id of its message) and
 	// the revision of the state.
-	Stamps(ctx context.Context, keys []Key) ([]actors.Progress, error)
+	Stamps(ctx context.Context, keys []Key) ([]untyped.Progress, error)
 
 	// Revoke stores a revocation at the next position and deletes those older than keep, except for the newest. Positions are
 	// committed in order and without gaps, so a visible position implies that all earlier ones are committed.
-	Revoke(ctx context.Context, r actors.Revoked, keep time.Duration) error
+	Revoke(ctx context.Context, r untyped.Revoked, keep time.Duration) error
 	// Revocations reads up to limit revocations after a position, in order. It also returns the newest position that it saw, or 0 if
 	// there has never been one. That position is less than after if the database was restored to an earlier state.
-	Revocations(ctx context.Context, after int64, limit int) (list []actors.Revoked, newest int64, err error)
+	Revocations(ctx context.Context, after int64, limit int) (list []untyped.Revoked, newest int64, err error)
 
 	Presence
 
 	// History reads the turns of a run in order, given the id of its last message (ClaimedActor.History).
-	History(ctx context.Context, last string) ([]actors.HistoryTurn, error)
+	History(ctx context.Context, last string) ([]untyped.HistoryTurn, error)
 	// LatestRun reads the latest run of an actor; Missing if it had none.
 	LatestRun(ctx context.Context, k Key) (Run, Outcome, error)
 	// Runs lists runs without their results.

@@ -33,7 +33,7 @@ type RowsWrite struct {
 	Keep   time.Duration // after which the key expires
 	SQL    bool          // Write needs a *sql.Tx on PostgreSQL too
 	// Write gets a pgx.Tx on PostgreSQL and a *sql.Tx otherwise, and the same transaction for EnqueueTx. It returns a JSON document.
-	// Its ctx has the values of the caller's, is marked by actors.WithTransaction, and ends at the store's write limit. Write runs on
+	// Its ctx has the values of the caller's, is marked by untyped.WithTransaction, and ends at the store's write limit. Write runs on
 	// another goroutine, which may outlive WriteRows if it ignores that limit. After a deadlock or a serialization failure it runs again,
 	// and if a transaction that it shares with other writes is rolled back.
 	Write func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error)

@@ -17,6 +17,9 @@ type Call struct {
 	Caller         json.RawMessage // the step of a run that waits for the end, for Answer; or nil
 	Priority       Priority
 
+	// Submit is set if the call is that of a form which the Message policy has allowed, so the runtime does not ask again.
+	Submit *Submit
+
 	HasKey     bool    // the option IdempotencyKey was used, so an empty key is an error
 	ReplaceKey *string // of the option Replace, or nil
 

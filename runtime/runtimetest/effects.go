@@ -11,8 +11,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
-	"github.com/lockstep-go/lockstep/internal/progress"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // stagedEffect holds the attempts at the effects of one name that wait for the test.
@@ -26,8 +27,8 @@ type stagedEffect struct {
 // attempt is one attempt at an effect.
 type attempt struct {
 	actors.EffectAttempt
-	ended  chan outcome    // of capacity 1
-	stream progress.Stream // nil if the effect has no reports
+	ended  chan outcome   // of capacity 1
+	stream untyped.Stream // nil if the effect has no reports
 }
 
 type outcome struct {
@@ -38,7 +39,7 @@ type outcome struct {
 // perform is the executor of a staged effect: it performs nothing and returns what the test answers. Config.EffectTimeout
 // does not apply, so a test may let any time pass first.
 func (s *stagedEffect) perform(ctx context.Context, a actors.EffectAttempt) (any, error) {
-	it := &attempt{a, make(chan outcome, 1), progress.Of(ctx)}
+	it := &attempt{a, make(chan outcome, 1), untyped.StreamOf(ctx)}
 	var stopped <-chan struct{}
 	if it.stream != nil {
 		stopped = it.stream.Stopped()
@@ -98,7 +99,7 @@ func (e *Effects[In, Out]) All(t testing.TB) []*Call[In, Out] {
 	calls := make([]*Call[In, Out], len(open))
 	for i, it := range open {
 		c := &Call[In, Out]{t: t, stagedEffect: s, attempt: it}
-		if err := actors.DecodeDocument("effect arguments", it.Arguments, &c.In); err != nil {
+		if err := document.Decode("effect arguments", it.Arguments, &c.In); err != nil {
 			t.Fatalf("effect %q: %v", e.name, err)
 		}
 		c.ID, c.Attempt, c.Type, c.ActorID = it.ID, it.Attempt, it.Type, it.ActorID
@@ -188,11 +189,11 @@ func Report[In, Out, Item any](c *Call[In, Out], _ *actors.ReportType[In, Item],
 	if stream == nil {
 		c.t.Fatalf("the effect of %s/%s has no reports: see actors.Reports", c.Type, c.ActorID)
 	}
-	untyped := make([]any, len(items))
+	values := make([]any, len(items))
 	for n, item := range items {
-		untyped[n] = item
+		values[n] = item
 	}
-	err := stream.Add(c.t.Context(), untyped...)
+	err := stream.Add(c.t.Context(), values...)
 	if err = cmp.Or(c.awaitReports(), err); err != nil && c.stagedEffect.take(c.attempt) {
 		c.attempt.ended <- outcome{err: err}
 	}

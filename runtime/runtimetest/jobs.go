@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 )
@@ -66,12 +67,12 @@ func (rt *Runtime) wakeCalls(ctx context.Context, typ string) (calls []actors.Ca
 	}
 	keys, err := rt.DB.States(ctx, typ, ids)
 	for _, key := range keys {
-		var s actors.JobState
+		var s untyped.JobState
 		if err := json.Unmarshal(key.State, &s); err != nil {
 			return nil, err
 		}
 		if !key.Paused && s.Next != nil && !s.Next.Due.After(now) && !slices.ContainsFunc(s.Effects, rt.work.isPerforming) {
-			calls = append(calls, actors.HurryJobCall(key.Key, s.Next.ID))
+			calls = append(calls, untyped.HurryJobCall(key.Key, s.Next.ID))
 		}
 	}
 	return calls, err

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
@@ -41,7 +41,7 @@ func (w *watched) ClaimEffects(ctx context.Context, owner string, slots map[stri
 func (w *watched) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
 	w.beginClaim()
 	defer w.endClaim()
-	q.Total, q.PerPartition = actors.Limit{}, actors.Limit{}
+	q.Total, q.PerPartition = untyped.Limit{}, untyped.Limit{}
 	err := w.Store.ClaimQueue(ctx, q)
 	w.claimed(q.Claimed)
 	return err

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -90,11 +92,11 @@ func parseTellParams(r *http.Request) (tellParams, error) {
 }
 
 // operations returns the selected operation, and all of the actor's type.
-func (p tellParams) operations(s source) (selected *actors.Operation, all []*actors.Operation, err error) {
+func (p tellParams) operations(s source) (selected *untyped.Operation, all []*untyped.Operation, err error) {
 	if def := s.rt.Definition(p.Type); def != nil && !p.isJob() {
 		all = def.Operations()
 	}
-	i := slices.IndexFunc(all, func(o *actors.Operation) bool { return p.operation == "" || o.Name == p.operation })
+	i := slices.IndexFunc(all, func(o *untyped.Operation) bool { return p.operation == "" || o.Name == p.operation })
 	if i < 0 {
 		return nil, nil, web.Fail(http.StatusNotFound, web.CodeNotFound, "This build has no such message.")
 	}
@@ -143,17 +145,17 @@ const (
 
 // argumentField is a field of the form for a message. An input that is not a struct has one field, without a name.
 type argumentField struct {
-	actors.Field
+	document.Field
 	value string // as it was entered
 }
 
 // argumentPrefix keeps the fields of a message apart from those of the confirmation.
 const argumentPrefix = "argument."
 
-func argumentFields(input actors.Shape, form url.Values) (list []argumentField) {
+func argumentFields(input document.Shape, form url.Values) (list []argumentField) {
 	fields := input.Fields()
 	if input.Type.Kind() != reflect.Struct || input.MarshalsItself() {
-		fields = []actors.Field{{Shape: input}}
+		fields = []document.Field{{Shape: input}}
 	}
 	for _, f := range fields {
 		if f.Type.Kind() == reflect.Pointer {
@@ -196,7 +198,7 @@ func (f argumentField) example() string {
 	case reflect.Map:
 		value = reflect.MakeMap(f.Type)
 	}
-	doc, _ := actors.EncodeDocument("example", value.Interface(), shortDocumentBytes) // nothing if it is too long
+	doc, _ := document.Encode("example", value.Interface(), shortDocumentBytes) // nothing if it is too long
 	return string(doc)
 }
 

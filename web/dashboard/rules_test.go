@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -195,7 +196,7 @@ func TestO5_ContentNeedsInspectAndHiddenFieldsAreNeverSent(t *testing.T) {
 		jobs, err := f.rt.Admin().Unchecked().ListJobs(t.Context(), runtime.JobSelection{Name: depotCount.Name()})
 		failOn(t, err)
 		for _, job := range jobs.Jobs { // the crawl visits only some actors
-			wantAbsent(t, f.get(actorPath(actors.JobPrefix+depotCount.Name(), job.ActorID)+".json?message="+job.ID[:36]).body, hiddenMarker)
+			wantAbsent(t, f.get(actorPath(jobactor.TypePrefix+depotCount.Name(), job.ActorID)+".json?message="+job.ID[:36]).body, hiddenMarker)
 		}
 		received := f.receiveAll(pages)
 		wantAbsent(t, received, hiddenMarker)

@@ -16,6 +16,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/web"
@@ -242,9 +243,9 @@ type lossyRuntime struct {
 	process *boardProcess
 }
 
-func (r *lossyRuntime) Follow(notify func(actors.Broadcast)) (stop func()) {
+func (r *lossyRuntime) Follow(notify func(untyped.Broadcast)) (stop func()) {
 	p := r.process
-	return r.Runtime.Follow(func(b actors.Broadcast) {
+	return r.Runtime.Follow(func(b untyped.Broadcast) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		d := &p.disturbances

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/form/edit"
 	"github.com/lockstep-go/lockstep/internal/form/member"
@@ -51,7 +52,7 @@ func isListed(f *edit.Field, names []string) bool {
 // The errors are those of form.Schema.DecodeJSON.
 func (f Form) DecodeJSON(body []byte, o form.Options, editable []string) (edit.Edit, form.Result, error) {
 	var doc struct{ From, To json.RawMessage }
-	if err := actors.CheckDocument("arguments", []byte(strings.TrimPrefix(string(body), "\ufeff")), o.Limit); err != nil {
+	if err := document.Check("arguments", []byte(strings.TrimPrefix(string(body), "\ufeff")), o.Limit); err != nil {
 		return edit.Edit{}, form.Result{}, err
 	}
 	if actors.DecodeStrict("arguments", body, &doc, math.MaxInt) != nil || !isObject(doc.From) || !isObject(doc.To) {
@@ -113,12 +114,12 @@ func (f Form) openFields(names []string, records ...reflect.Value) (open []*edit
 	return slices.CompactFunc(open, func(a, b *edit.Field) bool { return a.Name == b.Name })
 }
 
-func isObject(document json.RawMessage) bool { return len(document) > 0 && document[0] == '{' }
+func isObject(doc json.RawMessage) bool { return len(doc) > 0 && doc[0] == '{' }
 
 // namesIn returns the sorted names of the fields that the JSON of a struct has, and those of the nested structs that are null.
-func namesIn(typ reflect.Type, document json.RawMessage, prefix string, depth int) (names []string) {
+func namesIn(typ reflect.Type, doc json.RawMessage, prefix string, depth int) (names []string) {
 	var object map[string]json.RawMessage
-	if depth > member.MaxDepth || json.Unmarshal(document, &object) != nil {
+	if depth > member.MaxDepth || json.Unmarshal(doc, &object) != nil {
 		return nil
 	}
 	for key, value := range object {

@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Kind is the kind of a request to a form's address.
@@ -106,7 +106,7 @@ const maxErrorText = 500
 // CauseOf returns the cause of a request that was answered with a status because of an error.
 func CauseOf(status int, err error) Cause {
 	text := fmt.Sprint(err) // recovers if the method Error panics
-	return Cause{Status: status, ErrorKind: pagereport.ErrorKind(err), ErrorText: actors.CleanText(text, maxErrorText)}
+	return Cause{Status: status, ErrorKind: pagereport.ErrorKind(err), ErrorText: usererror.CleanText(text, maxErrorText)}
 }
 
 // Request is a request that has not been answered.

@@ -22,7 +22,7 @@ func Call(ctx context.Context, timeout time.Duration, f func(context.Context) er
 func Run(f func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = actors.NewPanicked(p)
+			err = usererror.NewPanicked(p)
 		}
 	}()
 	return usererror.Checked(f())

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/hub/guard"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // notifiedWithin is how long a broadcast may take to arrive before a comparison treats it as lost.
@@ -17,7 +18,7 @@ const notifiedWithin = 50 * time.Millisecond
 type comparison struct {
 	topic    *Topic
 	followed actors.Stamp // before the database was read
-	found    actors.Progress
+	found    untyped.Progress
 }
 
 // comparedAt is what a topic had followed when a comparison found nothing new, and the version of the database.
@@ -121,7 +122,7 @@ func (ts *Topics) compare(ctx context.Context, topics []*Topic, version int64) (
 }
 
 // stamps reads the last broadcast and the revision of each topic's actor.
-func (ts *Topics) stamps(ctx context.Context, topics []*Topic) (stamps []actors.Progress, err error) {
+func (ts *Topics) stamps(ctx context.Context, topics []*Topic) (stamps []untyped.Progress, err error) {
 	of := make([]actors.Address, len(topics))
 	for i, t := range topics {
 		of[i] = t.Actor

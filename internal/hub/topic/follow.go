@@ -1,6 +1,9 @@
 package topic
 
-import "github.com/lockstep-go/lockstep/actors"
+import (
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+)
 
 // progress is what broadcast rows say about an actor, after the last broadcast that was followed.
 type progress struct {
@@ -15,7 +18,7 @@ type progress struct {
 }
 
 // follow applies broadcast rows in their order. A row covers the revisions after b.Previous up to b.Revision.
-func follow(from actors.Stamp, rows []actors.Broadcast) progress {
+func follow(from actors.Stamp, rows []untyped.Broadcast) progress {
 	p := progress{to: from}
 	for _, b := range rows {
 		stamp := actors.Stamp{Instance: b.Instance, Revision: b.Revision, Message: b.Message}

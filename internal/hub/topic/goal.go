@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Goal is the newest commit of an actor that pages can see, or the newest result of a live query, at one moment.
@@ -28,7 +29,7 @@ func (ts *Topics) ReadGoals(ctx context.Context, topics []*Topic) ([]Goal, error
 			ofActors = append(ofActors, t)
 		}
 	}
-	var stamps []actors.Progress
+	var stamps []untyped.Progress
 	for batch := range slices.Chunk(ofActors, maxBatch) {
 		found, err := ts.stamps(ctx, batch)
 		if err != nil {

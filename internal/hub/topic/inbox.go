@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/hub/pace"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // updateRate limits the updates of one actor. An update counts once for each of its commits, and at most maxCounted times. So up to 40
@@ -18,7 +19,7 @@ const maxCounted = 4
 // inbox holds what a topic was told and has not looked at. It has its own lock, so that notifying a topic never waits.
 type inbox struct {
 	mu      sync.Mutex
-	rows    []actors.Broadcast
+	rows    []untyped.Broadcast
 	gap     bool // something is missing, so all targets must be compared
 	running bool // a goroutine updates the topic
 	closed  bool
@@ -46,7 +47,7 @@ func (i *inbox) close() {
 }
 
 // notify tells the topic about a broadcast.
-func (t *Topic) notify(b actors.Broadcast) {
+func (t *Topic) notify(b untyped.Broadcast) {
 	i := &t.inbox
 	i.mu.Lock()
 	if len(i.rows) >= maxRows {
@@ -72,7 +73,7 @@ func (t *Topic) compareAll() {
 func (i *inbox) reaches(at actors.Stamp) bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	return i.gap || slices.ContainsFunc(i.rows, func(b actors.Broadcast) bool {
+	return i.gap || slices.ContainsFunc(i.rows, func(b untyped.Broadcast) bool {
 		return b.Instance == at.Instance && b.Revision >= at.Revision
 	})
 }
@@ -89,7 +90,7 @@ func (t *Topic) wake() {
 
 // work is what one update has to do.
 type work struct {
-	rows []actors.Broadcast
+	rows []untyped.Broadcast
 	gap  bool
 }
 

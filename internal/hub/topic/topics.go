@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/alarms"
 	"github.com/lockstep-go/lockstep/internal/hub/outbox"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -21,7 +22,7 @@ type Source interface {
 	// Snapshots returns the committed state of actors, in their order.
 	Snapshots(ctx context.Context, of []actors.Address) ([]actors.Snapshot, error)
 	// Stamps returns, for each actor, the stamp of its last broadcast and the revision of its state.
-	Stamps(ctx context.Context, of []actors.Address) ([]actors.Progress, error)
+	Stamps(ctx context.Context, of []actors.Address) ([]untyped.Progress, error)
 	// DataVersion returns a number that grows with every commit, or 0 if the database cannot report that cheaply. What is read after
 	// the call is at least as new as the number.
 	DataVersion(ctx context.Context) (int64, error)
@@ -149,7 +150,7 @@ func (s *Subscription) detach() (last bool) {
 }
 
 // Notify tells the actor's topic about a broadcast. It returns quickly.
-func (ts *Topics) Notify(b actors.Broadcast) {
+func (ts *Topics) Notify(b untyped.Broadcast) {
 	if t := ts.Find(b.Actor); t != nil && !t.isQuery {
 		t.notify(b)
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 )
@@ -191,7 +192,7 @@ func (w *proxied) lines(actor string, want ...string) {
 		}
 		s = slip{}
 		if snap.State != nil {
-			if err := actors.DecodeDocument("state", snap.State, &s); err != nil {
+			if err := document.Decode("state", snap.State, &s); err != nil {
 				w.Fatal(err)
 			}
 		}

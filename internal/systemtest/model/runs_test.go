@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // modelRun is the latest run of an actor. It is zero if the actor had none.
@@ -145,7 +146,7 @@ func (w *world) mayStart(e *modelEffect) bool {
 
 func (w *world) claimQueue(t *rapid.T) {
 	q := &store.QueueClaim{
-		Queue: modelQueue, Total: actors.Limit{Concurrency: modelConcurrency}, PerPartition: actors.Limit{Concurrency: modelPerPartition},
+		Queue: modelQueue, Total: untyped.Limit{Concurrency: modelConcurrency}, PerPartition: untyped.Limit{Concurrency: modelPerPartition},
 		Owner: draw(t, "owner", modelOwners...), Slots: 1000, Lease: span(effectSpan),
 	}
 	if err := w.db.ClaimQueue(context.Background(), q); err != nil {
@@ -167,14 +168,14 @@ func (w *world) claimQueue(t *rapid.T) {
 type limitlessStore struct{ store.Store }
 
 func (s limitlessStore) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
-	q.Total, q.PerPartition = actors.Limit{}, actors.Limit{}
+	q.Total, q.PerPartition = untyped.Limit{}, untyped.Limit{}
 	return s.Store.ClaimQueue(ctx, q)
 }
 
 // forgetfulStore loses the first turn of a history that has several.
 type forgetfulStore struct{ store.Store }
 
-func (s forgetfulStore) History(ctx context.Context, last string) ([]actors.HistoryTurn, error) {
+func (s forgetfulStore) History(ctx context.Context, last string) ([]untyped.HistoryTurn, error) {
 	turns, err := s.Store.History(ctx, last)
 	if len(turns) > 1 {
 		turns = turns[1:]

@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -133,8 +134,8 @@ func (w *work) runHere(t *testing.T) {
 	before, err := w.rt.Stamps(t.Context(), []actors.Address{profile})
 	check(t, err)
 	var mu sync.Mutex
-	var adopted actors.Broadcast
-	defer w.rt.Follow(func(b actors.Broadcast) {
+	var adopted untyped.Broadcast
+	defer w.rt.Follow(func(b untyped.Broadcast) {
 		mu.Lock()
 		defer mu.Unlock()
 		adopted = b
@@ -177,7 +178,7 @@ func (w *work) checkStates(t *testing.T) {
 	equal(t, "its revision", stamp.Revision, 2)
 	stamps, err := w.rt.Stamps(t.Context(), []actors.Address{profile})
 	check(t, err)
-	equal(t, "what pages compare", stamps, []actors.Progress{{Stamp: stamp, Committed: 2}})
+	equal(t, "what pages compare", stamps, []untyped.Progress{{Stamp: stamp, Committed: 2}})
 
 	for _, id := range app.OddIDs {
 		equal(t, id, w.state(t, id).Lines, []string{id + app.OddText})
@@ -286,7 +287,7 @@ func (w *work) checkRevocations(t *testing.T) {
 		t.Fatalf("%d revocations, want %d", len(stored), len(app.Revocations))
 	}
 	for i, r := range app.Revocations {
-		want := r.Digests()
+		want := untyped.NewRevoked(r.Principal, r.Session, r.Actor)
 		want.Position, want.ID = int64(i+1), stored[i].ID
 		equal(t, "revocation", stored[i], want)
 	}

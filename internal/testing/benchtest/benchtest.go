@@ -19,6 +19,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -287,7 +288,7 @@ func claims(b *testing.B, d Database, n int) {
 	warm(b, run, 1)
 	fillQueue(b, s, n)
 	q := &store.QueueClaim{
-		Queue: "api", Total: actors.Limit{Concurrency: 1000}, PerPartition: actors.Limit{Rate: 1_000_000, Per: time.Second, Burst: 1000},
+		Queue: "api", Total: untyped.Limit{Concurrency: 1000}, PerPartition: untyped.Limit{Rate: 1_000_000, Per: time.Second, Burst: 1000},
 		Owner: "bench", Slots: 16, Lease: time.Minute,
 	}
 	var claiming, asking []time.Duration

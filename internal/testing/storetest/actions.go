@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Host acts as an application with its own tables in the store's database. Stores passed to Run must implement it.
@@ -99,7 +100,7 @@ var actionTests = []test{
 		ran := 0
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
 			ran++
-			want(w, "ctx is marked as in a transaction", actors.InTransaction(ctx), true)
+			want(w, "ctx is marked as in a transaction", untyped.InTransaction(ctx), true)
 			_, bounded := ctx.Deadline()
 			want(w, "it has a limit", bounded, true)
 			return errors.Join(l.write(ctx, tx, "one"), l.write(ctx, tx, "two"))

@@ -3,8 +3,8 @@ package storetest
 import (
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var backlogTests = []test{
@@ -12,7 +12,7 @@ var backlogTests = []test{
 		w.stageMany("a", 5)
 		w.stageMany("b", 2)
 		w.must(w.StopPartition(w.ctx(), "api", "/b", time.Hour))
-		q := api(actors.Limit{Concurrency: 2}, actors.Limit{})
+		q := api(untyped.Limit{Concurrency: 2}, untyped.Limit{})
 		q.Lease = time.Hour
 		want(w, "claimed", w.claimQueue(q), "a a")
 		e := q.Claimed[0]
@@ -42,7 +42,7 @@ var backlogTests = []test{
 			return all["api"]
 		}
 		w.stageMany("a", 1)
-		q, until := api(actors.Limit{Concurrency: 2}, actors.Limit{}), w.now().Add(time.Hour)
+		q, until := api(untyped.Limit{Concurrency: 2}, untyped.Limit{}), w.now().Add(time.Hour)
 		w.must(w.StopQueue(w.ctx(), "api", until))
 		want(w, "until", stopped(), until)
 		want(w, "claimed while stopped", w.claimQueue(q), "")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Costs runs each store operation with one item and with 200. It returns a table of their statements, commits and, if trips is
@@ -299,7 +300,7 @@ func (c *costing) lifecycle() {
 		_, err := c.Pause(ctx, key(c.actor("other", 0)), true)
 		c.must(err)
 	})
-	c.measure("revoke", func() { c.revoke(c.Store, actors.Revoked{ID: newID(), Session: "s"}) })
+	c.measure("revoke", func() { c.revoke(c.Store, untyped.Revoked{ID: newID(), Session: "s"}) })
 	c.measure("register", func() { c.register(c.Store, c.prefix) })
 	c.measure("beat", func() {
 		_, err := c.Beat(ctx, c.prefix, "running")

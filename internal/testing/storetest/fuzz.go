@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
 )
 
@@ -22,7 +23,7 @@ func FuzzDocuments(f *testing.F, s store.Store) {
 		f.Add([]byte(doc))
 	}
 	f.Fuzz(func(t *testing.T, doc []byte) {
-		if actors.CheckDocument("document", doc, 1<<20) != nil {
+		if document.Check("document", doc, 1<<20) != nil {
 			t.Skip("refused before any store sees it")
 		}
 		w := &world{T: t, Store: s}

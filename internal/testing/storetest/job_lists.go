@@ -8,14 +8,16 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var jobStates = []store.JobState{store.JobLater, store.JobWaiting, store.JobRunning, store.JobRetrying, store.JobGivenUp}
 
 func jobMessage(name, actor string, when actors.When) *store.Enqueue {
 	e := message(actor)
-	e.Message.Type, e.Message.Operation, e.When = actors.JobPrefix+name, actors.JobOperation, when
+	e.Message.Type, e.Message.Operation, e.When = jobactor.TypePrefix+name, untyped.JobOperation, when
 	return e
 }
 
@@ -53,8 +55,8 @@ func (w *world) stageJobs() []string {
 		e.Message.Priority = priority
 		w.enqueue(e)
 	}
-	w.jobTurn("mail", "reminder", 0, store.Reminder{Operation: actors.JobOperation, When: at})
-	w.jobTurn("mail", "late", 0, store.Reminder{Operation: actors.JobOperation, When: actors.In(time.Minute)})
+	w.jobTurn("mail", "reminder", 0, store.Reminder{Operation: untyped.JobOperation, When: at})
+	w.jobTurn("mail", "late", 0, store.Reminder{Operation: untyped.JobOperation, When: actors.In(time.Minute)})
 	w.enqueue(jobMessage("mail", "message", actors.When{}))
 	w.enqueue(jobMessage("mail", "paused", actors.When{}))
 	_, err := w.Pause(w.ctx(), store.Key{Type: "job:mail", ID: "paused"}, true)

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // queuedEffect returns an effect for the queue api.
@@ -39,7 +39,7 @@ func (w *world) stageMany(partition string, n int) []store.Effect {
 }
 
 // api is a claim from the queue with these limits.
-func api(total, perPartition actors.Limit) *store.QueueClaim {
+func api(total, perPartition untyped.Limit) *store.QueueClaim {
 	return &store.QueueClaim{Queue: "api", Total: total, PerPartition: perPartition, Owner: "p", Slots: 16, Lease: lease}
 }
 
@@ -61,8 +61,8 @@ func (w *world) claimQueue(q *store.QueueClaim) string {
 }
 
 var (
-	noLimit = actors.Limit{}
-	perHour = actors.Limit{Rate: 1, Per: time.Hour, Burst: 2} // no test takes so long
+	noLimit = untyped.Limit{}
+	perHour = untyped.Limit{Rate: 1, Per: time.Hour, Burst: 2} // no test takes so long
 )
 
 var queueTests = []test{
@@ -109,7 +109,7 @@ var queueTests = []test{
 	{"F26/no_more_effects_are_in_progress_than_allowed", func(w *world) {
 		w.stageMany("a", 4)
 		w.stageMany("b", 4)
-		q := api(actors.Limit{Concurrency: 3}, actors.Limit{Concurrency: 2})
+		q := api(untyped.Limit{Concurrency: 3}, untyped.Limit{Concurrency: 2})
 		want(w, "first claim", w.claimQueue(q), "a a b")
 		claimed := q.Claimed
 		want(w, "all in progress", w.claimQueue(q), "")
@@ -121,7 +121,7 @@ var queueTests = []test{
 	}},
 	{"F26/a_process_that_was_stopped_does_not_renew_a_place_that_is_taken", func(w *world) {
 		w.stageMany("a", 3)
-		q := api(actors.Limit{Concurrency: 1}, noLimit)
+		q := api(untyped.Limit{Concurrency: 1}, noLimit)
 		want(w, "first claim", w.claimQueue(q), "a")
 		old := q.Claimed[0]
 		w.advance(lease + time.Second)
@@ -133,7 +133,7 @@ var queueTests = []test{
 	}},
 	{"F27/an_effect_that_does_not_start_uses_no_limit", func(w *world) {
 		w.stageMany("a", 3)
-		q := api(perHour, actors.Limit{Concurrency: 1})
+		q := api(perHour, untyped.Limit{Concurrency: 1})
 		want(w, "claim", w.claimQueue(q), "a")
 		for range 3 {
 			want(w, "blocked", w.claimQueue(q), "")
@@ -256,7 +256,7 @@ var queueTests = []test{
 		want(w, "burst again", w.claimQueue(q), "a a")
 	}},
 	{"D01/lookalike_partitions_have_limits_of_their_own", func(w *world) {
-		q := api(noLimit, actors.Limit{Rate: 1, Per: time.Hour, Burst: 1})
+		q := api(noLimit, untyped.Limit{Rate: 1, Per: time.Hour, Burst: 1})
 		q.Slots = 2 * len(lookalikes)
 		for _, partition := range lookalikes {
 			w.stageMany(partition, 2)
@@ -273,7 +273,7 @@ var queueTests = []test{
 			again := e
 			again.ID = newID()
 			w.stageEffects(e, again)
-			q := api(actors.Limit{Rate: 1, Per: time.Hour, Burst: 1}, noLimit)
+			q := api(untyped.Limit{Rate: 1, Per: time.Hour, Burst: 1}, noLimit)
 			q.Queue = name[0]
 			claims = append(claims, q)
 		}
@@ -298,7 +298,7 @@ var queueTests = []test{
 		started := 0
 		claim := func() {
 			w.together(len(stores), stores, func(_ int, s store.Store) error {
-				q := api(noLimit, actors.Limit{Rate: 1, Per: time.Hour, Burst: 5})
+				q := api(noLimit, untyped.Limit{Rate: 1, Per: time.Hour, Burst: 5})
 				for range 5 {
 					if err := s.ClaimQueue(w.ctx(), q); err != nil {
 						return err

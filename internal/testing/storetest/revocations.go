@@ -6,18 +6,18 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 const keepRevoked = 10 * time.Minute
 
-func (w *world) revoke(s store.Store, r actors.Revoked) {
+func (w *world) revoke(s store.Store, r untyped.Revoked) {
 	w.Helper()
 	w.must(s.Revoke(w.ctx(), r, keepRevoked))
 }
 
-func (w *world) revocations(after int64, limit int) ([]actors.Revoked, int64) {
+func (w *world) revocations(after int64, limit int) ([]untyped.Revoked, int64) {
 	w.Helper()
 	list, newest, err := w.Revocations(w.ctx(), after, limit)
 	w.must(err)
@@ -30,10 +30,10 @@ var revocationTests = []test{
 		want(w, "of none: rows", len(list), 0)
 		want(w, "of none: newest", newest, 0)
 		other := w.second()
-		first := actors.Revoked{ID: newID(), Principal: "p", Session: "s", Actor: "a"}
+		first := untyped.Revoked{ID: newID(), Principal: "p", Session: "s", Actor: "a"}
 		w.revoke(w.Store, first)
 		for range 3 {
-			w.revoke(other, actors.Revoked{ID: newID(), Session: "s"})
+			w.revoke(other, untyped.Revoked{ID: newID(), Session: "s"})
 		}
 		list, newest = w.revocations(0, 3)
 		want(w, "a page", len(list), 3)
@@ -51,23 +51,23 @@ var revocationTests = []test{
 		want(w, "begins at", newest, 4)
 	}},
 	{"R39/a_restored_database_is_detectable", func(w *world) {
-		w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "s"})
+		w.revoke(w.Store, untyped.Revoked{ID: newID(), Session: "s"})
 		list, newest := w.revocations(7, 10)
 		want(w, "rows", len(list), 0)
 		want(w, "newest", newest, 1)
 	}},
 	{"R39/deleting_old_revocations_leaves_a_visible_gap", func(w *world) {
 		for range 3 {
-			w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "s"})
+			w.revoke(w.Store, untyped.Revoked{ID: newID(), Session: "s"})
 		}
 		w.advance(keepRevoked + time.Second)
-		w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "t"})
+		w.revoke(w.Store, untyped.Revoked{ID: newID(), Session: "t"})
 		list, newest := w.revocations(1, 10)
 		want(w, "rows", len(list), 1)
 		want(w, "position", list[0].Position, 4)
 		want(w, "newest", newest, 4)
 		w.advance(keepRevoked + time.Second)
-		w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "t"})
+		w.revoke(w.Store, untyped.Revoked{ID: newID(), Session: "t"})
 		_, newest = w.revocations(4, 10)
 		want(w, "positions go on", newest, 5)
 	}},
@@ -79,7 +79,7 @@ var revocationTests = []test{
 		for i, s := range stores {
 			writers.Go(func() {
 				for n := range each {
-					if err := s.Revoke(w.ctx(), actors.Revoked{ID: newID(), Session: fmt.Sprint(i, n)}, keepRevoked); err != nil {
+					if err := s.Revoke(w.ctx(), untyped.Revoked{ID: newID(), Session: fmt.Sprint(i, n)}, keepRevoked); err != nil {
 						errs[i] = err
 						return
 					}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // writer is an application's table in a store that implements store.RowWriter.
@@ -166,7 +167,7 @@ var writeTests = []test{
 		e := message("a")
 		_, err := w.db.WriteRows(caller, rowsWrite("key", "1", func(ctx context.Context, tx actors.Tx) error {
 			leave()
-			want(world, "ctx is marked as in a transaction", actors.InTransaction(ctx), true)
+			want(world, "ctx is marked as in a transaction", untyped.InTransaction(ctx), true)
 			return errors.Join(w.write(ctx, tx, "row"), w.EnqueueTx(ctx, tx, e))
 		}))
 		w.must(err)

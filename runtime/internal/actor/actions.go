@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Actions are the commit actions of one turn. They run inside the transaction that commits it.
@@ -13,7 +14,7 @@ type Actions struct {
 	cfg         *Config
 	turnContext context.Context // has the span of the turn
 	turn        *store.Turn
-	staged      []actors.ActionIntent
+	staged      []untyped.ActionIntent
 	firstOfRun  int // index in staged; the code of a run has staged this action and those behind it
 
 	mu   sync.Mutex
@@ -44,12 +45,12 @@ func (a *Actions) run(ctx context.Context, tx actors.Tx) error {
 	return nil
 }
 
-func (a *Actions) runOne(ctx context.Context, tx actors.Tx, action actors.ActionIntent) (err error) {
+func (a *Actions) runOne(ctx context.Context, tx actors.Tx, action untyped.ActionIntent) (err error) {
 	t := a.turn
 	attempt := a.cfg.Emit.ActionStarted(ctx, a.turnContext, t, action.Name)
 	err = &actors.Panicked{} // unless it returns
 	defer func() { a.cfg.Emit.ActionEnded(attempt, t, action.Name, err) }()
-	return a.cfg.Actions[action.Name].Perform(attempt.Context, tx, actors.CommitAttempt{
+	return a.cfg.Actions[action.Name].Perform(attempt.Context, tx, untyped.CommitAttempt{
 		MessageID: t.Message.ID, Type: t.Type, ActorID: t.ActorID, Sequence: t.Sequence, Attempt: t.Attempts,
 		Generation: t.Fence.Generation, Arguments: action.Arguments,
 	})

@@ -13,7 +13,9 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/journal"
@@ -29,7 +31,7 @@ type Config struct {
 	StateBytes     int
 	Attempts       int    // of the messages that turns send
 	EffectAttempts int    // of effects whose definition does not say
-	Build          string // of the program, as actors.Execution needs it
+	Build          string // of the program, as untyped.Execution needs it
 	Actions        map[string]actors.CommitExecutor
 	Journals       map[string]journal.Limits // by actor type
 	Store          Reader
@@ -40,7 +42,7 @@ type Config struct {
 type Reader interface {
 	RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error)
 	Effects(ctx context.Context, ids []string) ([]store.EffectProgress, error)
-	History(ctx context.Context, last string) ([]actors.HistoryTurn, error)
+	History(ctx context.Context, last string) ([]untyped.HistoryTurn, error)
 	LatestRun(ctx context.Context, a actors.Address) (store.Run, store.Outcome, error)
 }
 
@@ -63,7 +65,7 @@ type Actor struct {
 	dirty    bool  // a migration or the hook changed what is stored: the next commit stores it and broadcasts all observables
 
 	history string            // id of the last message in the history of the unfinished run, or "" if there is none
-	run     *actors.ActiveRun // that run. It uses the state, so both are dropped together
+	run     untyped.ActiveRun // that run. It uses the state, so both are dropped together
 
 	journal *journal.Recorder // nil if the type has no journal
 }
@@ -86,9 +88,9 @@ func (a *Actor) Continue(claimed *store.ClaimedActor) {
 
 // Call is a message whose arguments are decoded.
 type Call struct {
-	operation *actors.Operation
+	operation *untyped.Operation
 	arguments any
-	effects   []actors.StoredEffect
+	effects   []untyped.StoredEffect
 }
 
 // Prepare loads the state and the unfinished run, if they are not in memory, and decodes a message. If it fails, the message was not tried:
@@ -148,7 +150,7 @@ func (a *Actor) load() error {
 			a.journal = journal.NewRecorder(limits, a.def, a.snapshot, a.base)
 		}
 	}
-	if err := a.def.Activate(state, &actors.Activation{ID: a.Address.ID, Revision: a.revision}); err != nil {
+	if err := a.def.Activate(state, a.Address.ID, a.revision); err != nil {
 		return err
 	}
 	encoded, err := a.encode(state)
@@ -182,7 +184,7 @@ func (a *Actor) replay(ctx context.Context) error {
 }
 
 func (a *Actor) encode(state any) (json.RawMessage, error) {
-	return actors.EncodeDocument("state", state, a.stateLimit())
+	return document.Encode("state", state, a.stateLimit())
 }
 
 // observe computes the observables. They must not change the state.
@@ -197,7 +199,7 @@ func (a *Actor) observe(state any, encoded json.RawMessage) (map[string]json.Raw
 		if err != nil {
 			return nil, fmt.Errorf("observable %s: %w", o.Name, err)
 		}
-		if values[o.Name], err = actors.EncodeDocument("observable "+o.Name, v, a.cfg.StateBytes); err != nil {
+		if values[o.Name], err = document.Encode("observable "+o.Name, v, a.cfg.StateBytes); err != nil {
 			return nil, err
 		}
 	}
@@ -233,9 +235,9 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 	if call.operation.IsReport && t.Origin != store.FromEffect { // a dead letter that an operator has retried (N2)
 		return a.Reject(t, &actors.Rejected{Code: "outdated", Message: "The attempt that has reported this has ended. Retry its effect."})
 	}
-	x := &actors.Execution{
+	x := &untyped.Execution{
 		Context: ctx, Now: t.ClaimedAt, ActorID: t.ActorID, MessageID: t.Message.ID,
-		Sequence: t.Sequence, Attempt: t.Attempts, Caller: t.Caller, Priority: actors.Priority(t.Priority), Payload: a.cfg.PayloadBytes,
+		Sequence: t.Sequence, Attempt: t.Attempts, Caller: t.Caller, Priority: untyped.Priority(t.Priority), Payload: a.cfg.PayloadBytes,
 		ReadReminders: func(ctx context.Context) ([]actors.Reminder, error) {
 			return a.cfg.Store.RemindersOf(ctx, t.Fence.Instance)
 		},
@@ -247,7 +249,7 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 		err = x.Err()
 	}
 	if err == nil {
-		result, invalid := actors.EncodeDocument("result", out, a.cfg.ResultBytes)
+		result, invalid := document.Encode("result", out, a.cfg.ResultBytes)
 		if invalid != nil {
 			return nil, nil, invalid // the handler's mistake, whatever the run did
 		}
@@ -267,13 +269,13 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 }
 
 // perform calls the handler. It keeps a run that the message has started, also if application code ends this goroutine.
-func (a *Actor) perform(call Call, x *actors.Execution) (any, error) {
+func (a *Actor) perform(call Call, x *untyped.Execution) (any, error) {
 	defer func() { a.run = x.Run }()
 	return call.operation.Perform(a.state, x, call.arguments)
 }
 
 // stateAfter returns the encoded state after a turn. A run that went on has encoded it already.
-func (a *Actor) stateAfter(x *actors.Execution) (json.RawMessage, error) {
+func (a *Actor) stateAfter(x *untyped.Execution) (json.RawMessage, error) {
 	if x.RunTurn != nil {
 		return x.RunTurn.State, nil
 	}
@@ -281,7 +283,7 @@ func (a *Actor) stateAfter(x *actors.Execution) (json.RawMessage, error) {
 }
 
 // success returns the commit of a turn whose handler succeeded.
-func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution, result json.RawMessage) (*store.Commit, *Change, error) {
+func (a *Actor) success(t *store.Turn, o *untyped.Operation, x *untyped.Execution, result json.RawMessage) (*store.Commit, *Change, error) {
 	encoded, err := a.stateAfter(x)
 	if err != nil {
 		return nil, nil, err
@@ -336,7 +338,7 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 
 // Reject returns the commit of a turn that rejects its message. The state is restored.
 func (a *Actor) Reject(t *store.Turn, r *actors.Rejected) (*store.Commit, *Change, error) {
-	doc, err := actors.EncodeDocument("rejection", r, a.cfg.ResultBytes)
+	doc, err := document.Encode("rejection", r, a.cfg.ResultBytes)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -360,7 +362,7 @@ func (a *Actor) withUnknown(encoded json.RawMessage) (json.RawMessage, error) {
 	if a.unknown == nil {
 		return encoded, nil
 	}
-	doc := actors.AddMissing(encoded, a.unknown)
+	doc := document.AddMissing(encoded, a.unknown)
 	if len(doc) > a.stateLimit() {
 		return nil, &actors.TooLarge{What: "state with the fields that this build does not know", Bytes: len(doc), Limit: a.cfg.StateBytes}
 	}
@@ -387,7 +389,7 @@ func (a *Actor) broadcast(values map[string]json.RawMessage, changed bool) *stor
 }
 
 // addStaged adds what the handler staged to the commit.
-func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *actors.Execution) error {
+func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *untyped.Execution) error {
 	for _, s := range x.Sends {
 		if err := a.cfg.Program.CheckJob(s); err != nil {
 			a.cfg.Emit.JobMissing(x.Context, s.Type)

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // IsJob reports whether the actor is a job. Most of them get no second message.
@@ -22,11 +22,11 @@ func (a *Actor) stateLimit() int {
 
 // effectsOfKey returns the effects that still exist, if the actor is that of a job's key. They are read before the handler runs, so that a failed
 // read costs the message no attempt: a cancellation must not become a dead letter.
-func (a *Actor) effectsOfKey(ctx context.Context) ([]actors.StoredEffect, error) {
+func (a *Actor) effectsOfKey(ctx context.Context) ([]untyped.StoredEffect, error) {
 	if !a.IsJob() {
 		return nil, nil
 	}
-	emitted := a.state.(*actors.JobState).Effects
+	emitted := a.state.(*untyped.JobState).Effects
 	if _, hasKey := jobactor.ReplaceKey(a.Address.ID); !hasKey || len(emitted) == 0 {
 		return nil, nil
 	}
@@ -34,10 +34,10 @@ func (a *Actor) effectsOfKey(ctx context.Context) ([]actors.StoredEffect, error)
 	if err != nil {
 		return nil, fmt.Errorf("read the earlier job of a key: %w", err)
 	}
-	stored := make([]actors.StoredEffect, len(rows))
+	stored := make([]untyped.StoredEffect, len(rows))
 	for n, e := range rows {
 		// An attempt that has ended with RetryAfter is not counted, and leaves only its error.
-		stored[n] = actors.StoredEffect{ID: e.ID, Arguments: e.Arguments, Tried: e.Attempts > 0 || e.ErrorKind != "", Due: e.DueAt.UTC()}
+		stored[n] = untyped.StoredEffect{ID: e.ID, Arguments: e.Arguments, Tried: e.Attempts > 0 || e.ErrorKind != "", Due: e.DueAt.UTC()}
 	}
 	return stored, nil
 }

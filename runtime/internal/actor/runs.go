@@ -6,7 +6,9 @@ import (
 	"errors"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
@@ -18,7 +20,7 @@ func (e *RunError) Unwrap() error { return e.error }
 
 // Check loads an actor and replays its unfinished run, and keeps neither. It returns why this build cannot continue the run, or else the steps that it
 // requests with other arguments. It does not use the database.
-func Check(ctx context.Context, cfg *Config, def *actors.Definition, id string, snapshot actors.Snapshot, history []actors.HistoryTurn) ([]string, error) {
+func Check(ctx context.Context, cfg *Config, def *actors.Definition, id string, snapshot actors.Snapshot, history []untyped.HistoryTurn) ([]string, error) {
 	a := Actor{Address: actors.Address{Type: def.Name, ID: id}, cfg: cfg, def: def, snapshot: snapshot}
 	if err := a.load(); err != nil {
 		return nil, err
@@ -33,8 +35,8 @@ func Check(ctx context.Context, cfg *Config, def *actors.Definition, id string, 
 }
 
 // replayExecution returns what is the same for all turns of a replay.
-func (a *Actor) replayExecution(ctx context.Context) actors.Execution {
-	return actors.Execution{Context: ctx, ActorID: a.Address.ID, Payload: a.cfg.PayloadBytes, Build: a.cfg.Build}
+func (a *Actor) replayExecution(ctx context.Context) untyped.Execution {
+	return untyped.Execution{Context: ctx, ActorID: a.Address.ID, Payload: a.cfg.PayloadBytes, Build: a.cfg.Build}
 }
 
 // latestRun returns the workflow and the status of the actor's latest run, or "" if it had none.
@@ -47,7 +49,7 @@ func (a *Actor) latestRun(ctx context.Context) (workflow string, status actors.R
 }
 
 // runChange returns what to store about a run.
-func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
+func (a *Actor) runChange(t *untyped.RunTurn) (*store.RunChange, error) {
 	c := &store.RunChange{ID: t.ID, Workflow: t.Workflow, Started: t.Started, Part: t.Part, Entry: t.Entry}
 	if !t.Ended {
 		return c, nil
@@ -57,7 +59,7 @@ func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
 	switch {
 	case t.Err == nil:
 		c.Status = actors.RunCompleted
-		c.Result, err = actors.EncodeDocument("result", t.Result, a.cfg.ResultBytes)
+		c.Result, err = document.Encode("result", t.Result, a.cfg.ResultBytes)
 		return c, err
 	case errors.Is(t.Err, actors.ErrCancelled):
 		c.Status = actors.RunCancelled
@@ -65,7 +67,7 @@ func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
 		c.Status = actors.RunFailed
 	}
 	if isRejection {
-		c.Rejection, err = actors.EncodeDocument("rejection", rejected, a.cfg.ResultBytes)
+		c.Rejection, err = document.Encode("rejection", rejected, a.cfg.ResultBytes)
 	}
 	why := telemetry.FailureOf(t.Err)
 	c.ErrorKind, c.ErrorText = why.Kind, why.Text
@@ -78,7 +80,7 @@ func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
 }
 
 // addAnswers adds the results of a turn for the runs that wait for them: that of its message, and that of the run that it has ended (F14).
-func (a *Actor) addAnswers(t *store.Turn, c *store.Commit, run *actors.RunTurn) error {
+func (a *Actor) addAnswers(t *store.Turn, c *store.Commit, run *untyped.RunTurn) error {
 	if t.Caller != nil && (run == nil || !run.Started) { // the caller that starts a run gets its answer when the run ends
 		if err := a.addAnswer(t, c, t.Caller, c.Result, nil); err != nil {
 			return err

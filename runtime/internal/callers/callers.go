@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
 )
 
@@ -212,7 +213,7 @@ func ResultOf(m *store.Message) (Result, bool) {
 		return Result{Value: m.Result}, true
 	case store.Rejected:
 		r := &actors.Rejected{}
-		if err := actors.DecodeDocument("rejection", m.Rejection, r); err != nil {
+		if err := document.Decode("rejection", m.Rejection, r); err != nil {
 			return Result{Err: err}, true
 		}
 		return Result{Err: r}, true
@@ -234,7 +235,7 @@ func ResultOfRun(r *store.RunChange) Result {
 		result.Err = actors.ErrTerminated
 	case r.Rejection != nil:
 		rejected := &actors.Rejected{}
-		if result.Err = actors.DecodeDocument("rejection", r.Rejection, rejected); result.Err == nil {
+		if result.Err = document.Decode("rejection", r.Rejection, rejected); result.Err == nil {
 			result.Err = rejected
 		}
 	default:

@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
@@ -32,7 +32,7 @@ func NewMessage(typ string) string {
 
 // Fingerprint returns a text that is equal for equal operations and arguments, whatever the order of keys and the white space.
 func Fingerprint(operation string, arguments json.RawMessage) (string, error) {
-	canonical, err := actors.Canonical(arguments)
+	canonical, err := document.Canonical(arguments)
 	if err != nil {
 		return "", err
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 )
 
 // Edit adds, removes or replaces one value of a document. Edits apply in their order: an index counts what earlier ones added and removed.
@@ -91,7 +91,7 @@ func (e Entry) undo(state *any) (ok bool) {
 // undo returns a value in which the edit at a path is taken back.
 func (e Edit) undo(value any, path []string) (old any, ok bool) {
 	if len(path) == 0 {
-		err := actors.DecodeDocument("journal entry", e.Old, &old)
+		err := document.Decode("journal entry", e.Old, &old)
 		return old, err == nil
 	}
 	added, removed := len(path) == 1 && e.Old == nil, len(path) == 1 && e.Removed

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
 )
 
@@ -48,7 +49,7 @@ type Started struct {
 // Recorder makes the entries of one actor in memory. One goroutine at a time may use it.
 type Recorder struct {
 	limits Limits
-	shape  actors.Shape
+	shape  document.Shape
 
 	// States without their hidden fields:
 	committed json.RawMessage // nil if it has an older version
@@ -148,7 +149,7 @@ type Past struct {
 // reports false if one that it needs is missing, has expired or is a gap, or if the revision is inside a series of reports.
 func Rewind(newest actors.Snapshot, entries []store.JournalEntry, sequence int64, now time.Time) (Past, bool) {
 	var state any
-	if actors.DecodeDocument("state", newest.State, &state) != nil {
+	if document.Decode("state", newest.State, &state) != nil {
 		return Past{}, false
 	}
 	past := Past{Revision: newest.Revision}

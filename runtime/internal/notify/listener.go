@@ -4,8 +4,8 @@ import (
 	"context"
 	"sync"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/bus"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 
@@ -66,9 +66,9 @@ func (l *listener) receive(from string, hints []bus.Hint) {
 		case bus.Missed:
 			signal(l.work)
 			signal(l.ended)
-			l.Revocations.Publish(actors.Revoked{})
+			l.Revocations.Publish(untyped.Revoked{})
 		case bus.Revoke:
-			l.Revocations.Publish(actors.Revoked{})
+			l.Revocations.Publish(untyped.Revoked{})
 		case bus.Watch:
 			l.Watched.Publish(struct{}{})
 		case bus.Rows:
@@ -96,7 +96,7 @@ func (l *listener) receive(from string, hints []bus.Hint) {
 			l.Callers.RecheckInstance(h.ID)
 		case bus.Broadcast:
 			// It covers no interval of revisions: a hub that does not know the revision finds a gap, and reads the state.
-			l.Broadcasts.Publish(actors.Broadcast{Actor: h.Actor, Instance: h.Instance, Revision: h.Revision, Previous: h.Revision})
+			l.Broadcasts.Publish(untyped.Broadcast{Actor: h.Actor, Instance: h.Instance, Revision: h.Revision, Previous: h.Revision})
 		}
 	}
 }

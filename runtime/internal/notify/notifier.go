@@ -18,6 +18,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
@@ -36,8 +37,8 @@ type Notifier struct {
 	// RecheckInterval is the shortest time between two moments at which hints make all waiting callers read their messages.
 	RecheckInterval time.Duration
 
-	Broadcasts  Subscribers[actors.Broadcast] // the pages of this process
-	Revocations Subscribers[actors.Revoked]
+	Broadcasts  Subscribers[untyped.Broadcast] // the pages of this process
+	Revocations Subscribers[untyped.Revoked]
 	Watched     Subscribers[struct{}] // another process may be waiting for reports
 	RowWrites   Subscribers[struct{}] // another process may have written the application's tables
 }
@@ -155,21 +156,21 @@ func (n *Notifier) Destroyed(instance string) {
 }
 
 // Broadcast notifies the pages of all processes about a commit of this process.
-func (n *Notifier) Broadcast(b actors.Broadcast) {
+func (n *Notifier) Broadcast(b untyped.Broadcast) {
 	n.Broadcasts.Publish(b)
 	n.hintBroadcast(b)
 }
 
 // BroadcastForOther is Broadcast for a commit of another process. It covers no interval of revisions, because the build of that process
 // may not know all that changed.
-func (n *Notifier) BroadcastForOther(b actors.Broadcast) {
-	n.Broadcasts.Publish(actors.Broadcast{
+func (n *Notifier) BroadcastForOther(b untyped.Broadcast) {
+	n.Broadcasts.Publish(untyped.Broadcast{
 		Actor: b.Actor, Instance: b.Instance, Revision: b.Revision, Previous: b.Revision, Message: b.Message,
 	})
 	n.hintBroadcast(b)
 }
 
-func (n *Notifier) hintBroadcast(b actors.Broadcast) {
+func (n *Notifier) hintBroadcast(b untyped.Broadcast) {
 	n.hint(bus.Hint{Kind: bus.Broadcast, Actor: b.Actor, Instance: b.Instance, Revision: b.Revision})
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
@@ -77,8 +78,8 @@ func TestHintsReachCallersAndPages(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := &hints{}
 		n := newNotifier(h)
-		var got []actors.Broadcast
-		defer n.Broadcasts.Subscribe(func(b actors.Broadcast) { got = append(got, b) })()
+		var got []untyped.Broadcast
+		defer n.Broadcasts.Subscribe(func(b untyped.Broadcast) { got = append(got, b) })()
 		caller := n.Callers.Add("m")
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()

@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/shutdown"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/backoff"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -260,7 +262,7 @@ func (x *Effects) perform(ctx, run context.Context, e *store.Effect) {
 	}
 	var result json.RawMessage
 	if err == nil {
-		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)
+		result, err = document.Encode("effect result", out, x.ResultBytes)
 	}
 	// An executor may use something that the program stops with the context of Run.
 	interrupted := ctx.Err() != nil || run.Err() != nil && errors.Is(err, context.Canceled)
@@ -273,7 +275,7 @@ func (x *Effects) perform(ctx, run context.Context, e *store.Effect) {
 }
 
 // definition returns what this build defines about an effect of its actor's type, or else of another type. own reports which of them it is.
-func (x *Effects) definition(e *store.Effect) (def *actors.EffectDefinition, own bool) {
+func (x *Effects) definition(e *store.Effect) (def *untyped.EffectDefinition, own bool) {
 	if typ := x.Program.Runnable[e.Type]; typ != nil && typ.Effects()[e.Name] != nil {
 		return typ.Effects()[e.Name], true
 	}
@@ -282,7 +284,7 @@ func (x *Effects) definition(e *store.Effect) (def *actors.EffectDefinition, own
 			return def, false
 		}
 	}
-	return &actors.EffectDefinition{}, false
+	return &untyped.EffectDefinition{}, false
 }
 
 // errStoppedQueue ends an attempt whose queue was stopped while it waited for its actor.
@@ -339,7 +341,7 @@ func (x *Effects) outcome(e *store.Effect, result json.RawMessage, err error, st
 	switch {
 	case err == nil:
 		o.Success, o.Result = true, result
-		arguments, err := actors.EffectResult(e.ID, e.Arguments, e.Attempt, result)
+		arguments, err := untyped.EffectResult(e.ID, e.Arguments, e.Attempt, result)
 		o.Message = x.outcomeMessage(e, e.Done, arguments, err)
 	case errors.Is(err, errWithdrawn): // the store refuses another attempt, and record then ends the effect
 		o.Again, o.Uncount, o.Retry = true, true, time.Second
@@ -366,7 +368,7 @@ func (x *Effects) outcome(e *store.Effect, result json.RawMessage, err error, st
 // endWithdrawn ends an effect that its run does not want any more. If that cannot be recorded, the effect is claimed again after its lease.
 func (x *Effects) endWithdrawn(e *store.Effect) {
 	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Rejected: true}
-	o.Message = x.outcomeMessage(e, e.Failed, actors.EffectCancelled(e.ID), nil)
+	o.Message = x.outcomeMessage(e, e.Failed, untyped.EffectCancelled(e.ID), nil)
 	if err := x.record(e, o); err != nil {
 		x.Emit.PartFailed(context.Background(), tasks.Effects.String(), err, x.Lease)
 	}
@@ -389,7 +391,7 @@ func (x *Effects) failureMessage(e *store.Effect, attempts int, code, text strin
 	if e.Before > 0 {
 		return nil
 	}
-	arguments, err := actors.EffectFailure(e.ID, e.Arguments, attempts, code, text)
+	arguments, err := untyped.EffectFailure(e.ID, e.Arguments, attempts, code, text)
 	return x.outcomeMessage(e, e.Failed, arguments, err)
 }
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 
@@ -57,7 +57,7 @@ func (x *Effects) laterCall(ctx context.Context, e *store.Effect) (m store.Messa
 		if m.ID == e.ID {
 			return m, false, nil
 		}
-		if m.Operation != actors.JobOperation {
+		if m.Operation != untyped.JobOperation {
 			now, err := x.Store.Now(ctx)
 			return m, now.Sub(m.EnqueuedAt) >= callDelay, err
 		}

@@ -11,8 +11,9 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/progress"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 const (
@@ -36,7 +37,7 @@ type report struct {
 }
 
 // stream takes the items that one attempt reports to its actor (N1). One message is on its way at a time, and the next one has all items that
-// were added until the turn of that one was committed. It implements progress.Stream.
+// were added until the turn of that one was committed. It implements untyped.Stream.
 type stream struct {
 	streams   *Streams
 	effect    *store.Effect
@@ -61,7 +62,7 @@ type stream struct {
 	lost    error     // why an item was not taken; those before it are still sent
 }
 
-var _ progress.Stream = (*stream)(nil)
+var _ untyped.Stream = (*stream)(nil)
 
 func (s *stream) Effect() string { return s.effect.Name }
 
@@ -71,7 +72,7 @@ func (s *stream) Add(ctx context.Context, items ...any) error {
 	docs, size := make([]json.RawMessage, len(items)), 0
 	var invalid error
 	for n := 0; n < len(items) && invalid == nil; n++ {
-		docs[n], invalid = actors.EncodeDocument("reported item", items[n], s.streams.PayloadBytes)
+		docs[n], invalid = document.Encode("reported item", items[n], s.streams.PayloadBytes)
 		size += len(docs[n]) + len(",")
 	}
 	s.mu.Lock()
@@ -187,7 +188,7 @@ func (s *stream) finish(limit time.Time, err error) error {
 // isWithdrawal reports whether a stream was stopped because a run does not want its step any more: by the store, or in the turn of a report.
 func isWithdrawal(stop error) bool {
 	rejected, ok := errors.AsType[*actors.Rejected](stop)
-	return errors.Is(stop, errWithdrawn) || ok && actors.IsInternal(rejected.Code)
+	return errors.Is(stop, errWithdrawn) || ok && untyped.IsInternal(rejected.Code)
 }
 
 // isFinal reports whether an error allows no further attempt.
@@ -229,7 +230,7 @@ func (s *stream) next() (items []json.RawMessage, ok bool) {
 
 // send delivers a message, and ends the attempt unless the actor accepts it before ctx ends.
 func (s *stream) send(ctx context.Context, first bool, items []json.RawMessage) {
-	r := report{OfStep: actors.IsInternal(s.effect.Failed)}
+	r := report{OfStep: untyped.IsInternal(s.effect.Failed)}
 	r.EffectID, r.Args, r.First, r.Items = s.effect.ID, s.effect.Arguments, first, items
 	m, err := s.streams.enqueue(s.effect, s.operation, r)
 	if err == nil {
@@ -259,7 +260,7 @@ func (s *stream) isSilent(since time.Time) bool {
 }
 
 // actorRead ends the attempt if its actor was destroyed. If the state has changed since the last message, the actor gets another one (N3).
-func (s *stream) actorRead(now actors.Progress) {
+func (s *stream) actorRead(now untyped.Progress) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {

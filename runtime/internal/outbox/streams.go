@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/progress"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -66,7 +66,7 @@ func (all *Streams) start(ctx context.Context, e *store.Effect, operation string
 	s.giveUp, s.cancel = giveUp, cancel
 	all.add(s)
 	go s.run(running)
-	return s, progress.With(attempt, s)
+	return s, untyped.WithStream(attempt, s)
 }
 
 func (all *Streams) add(s *stream) {

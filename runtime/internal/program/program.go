@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Program is what an application has registered. It does not change.
@@ -71,7 +72,7 @@ func (p *Program) AddOwnType(def *actors.Definition) error {
 
 func (p *Program) addEffects(executors []actors.Executor) error {
 	var problems []error
-	emitted := map[string]*actors.EffectDefinition{}
+	emitted := map[string]*untyped.EffectDefinition{}
 	for _, typ := range p.TypeNames {
 		for name, effect := range p.Types[typ].Effects() {
 			if other := emitted[name]; other != nil && !other.Same(effect) {
@@ -104,7 +105,7 @@ func (p *Program) addEffects(executors []actors.Executor) error {
 	return errors.Join(problems...)
 }
 
-func (p *Program) addQueues(effects map[string]*actors.EffectDefinition) error {
+func (p *Program) addQueues(effects map[string]*untyped.EffectDefinition) error {
 	var problems []error
 	for _, name := range slices.Sorted(maps.Keys(effects)) {
 		q := effects[name].Queue
@@ -123,7 +124,7 @@ func (p *Program) addQueues(effects map[string]*actors.EffectDefinition) error {
 	return errors.Join(problems...)
 }
 
-func (p *Program) groupEffects(effects map[string]*actors.EffectDefinition) {
+func (p *Program) groupEffects(effects map[string]*untyped.EffectDefinition) {
 	p.QueueEffects = map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(effects)) {
 		queue := name
@@ -137,7 +138,7 @@ func (p *Program) groupEffects(effects map[string]*actors.EffectDefinition) {
 
 func (p *Program) addActions(executors []actors.CommitExecutor, dialect string) error {
 	var problems []error
-	defined, by := map[string]*actors.CommitActionDefinition{}, map[string]string{}
+	defined, by := map[string]*untyped.CommitActionDefinition{}, map[string]string{}
 	for _, typ := range p.TypeNames {
 		for name, def := range p.Types[typ].CommitActions() {
 			if defined[name] != nil {

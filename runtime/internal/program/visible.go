@@ -3,10 +3,10 @@ package program
 import (
 	"encoding/json"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
-// The functions of this file return what operators may see of a stored document: see actors.Shape.Visible. They return nil if this build
+// The functions of this file return what operators may see of a stored document: see document.Shape.Visible. They return nil if this build
 // does not know the document's type.
 
 // VisibleState returns a state without its hidden fields. A state of an older version is migrated first.
@@ -40,7 +40,7 @@ func (p *Program) VisibleEffectArguments(effect string, doc json.RawMessage) jso
 }
 
 // VisibleStepResult returns the result of an effect or a call of a run without its hidden fields.
-func (p *Program) VisibleStepResult(s *actors.RecordedStep) json.RawMessage {
+func (p *Program) VisibleStepResult(s *untyped.RecordedStep) json.RawMessage {
 	name, typ := s.Target()
 	if typ == "" {
 		return p.Effects[name].Output().Visible(s.Result)
@@ -52,9 +52,9 @@ func (p *Program) VisibleStepResult(s *actors.RecordedStep) json.RawMessage {
 }
 
 // operation returns an operation of a type. One that is unknown has no shapes.
-func (p *Program) operation(typ, name string) *actors.Operation {
+func (p *Program) operation(typ, name string) *untyped.Operation {
 	if def := p.Types[typ]; def != nil && def.Operation(name) != nil {
 		return def.Operation(name)
 	}
-	return &actors.Operation{}
+	return &untyped.Operation{}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 const (
@@ -22,7 +23,7 @@ const (
 
 // reading is what one read has returned.
 type reading struct {
-	rows *actors.Rows     // nil if the row does not exist
+	rows *untyped.Rows    // nil if the row does not exist
 	sums map[string]int64 // of the result's counters
 	at   time.Time        // by the database's clock, if the read has asked the database
 	took time.Duration

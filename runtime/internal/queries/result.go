@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/alarms"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 const (
@@ -277,7 +278,7 @@ func (r *result) interval() time.Duration {
 }
 
 // publish gives the followers a new snapshot if the rows or the rights have changed. engine.mu is held.
-func (r *result) publish(rows *actors.Rows, at time.Time, now rights) {
+func (r *result) publish(rows *untyped.Rows, at time.Time, now rights) {
 	if snap := r.snapshotOf(rows, at, now); snap.Digest != r.snapshot.Digest || now.changed {
 		r.snapshot, r.rights = snap, now
 		for _, f := range r.followers {
@@ -306,7 +307,7 @@ func (r *result) reportOverdue() {
 
 // snapshotOf returns the snapshot that follows the last one. A missing row is another instance, like a destroyed actor, so that all pages
 // subscribe again when the row disappears and when it returns.
-func (r *result) snapshotOf(rows *actors.Rows, at time.Time, now rights) actors.Snapshot {
+func (r *result) snapshotOf(rows *untyped.Rows, at time.Time, now rights) actors.Snapshot {
 	id := sha256.Sum256([]byte(r.address.Type + "\x00" + r.address.ID))
 	snap := actors.Snapshot{Rows: rows, RightsChanged: r.snapshot.RightsChanged}
 	snap.Instance = base64.RawURLEncoding.EncodeToString(id[:12])

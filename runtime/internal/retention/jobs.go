@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 
@@ -102,7 +102,7 @@ func (r *Retention) withoutUnfinishedJobs(ctx context.Context, page []store.Inst
 	var effects []string
 	instanceOf := map[string]string{}
 	for i := range jobs {
-		var state actors.JobState
+		var state untyped.JobState
 		if jobs[i].State != nil {
 			if err := json.Unmarshal(jobs[i].State, &state); err != nil {
 				return nil, fmt.Errorf("read the state of a job: %w", err)

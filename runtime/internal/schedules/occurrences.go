@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 )
@@ -221,7 +221,7 @@ func extends(long, short json.RawMessage) bool {
 
 // fieldsOf returns the fields of a document in their canonical form, or nil if it is no object.
 func fieldsOf(doc json.RawMessage) (fields map[string]json.RawMessage) {
-	canonical, err := actors.Canonical(doc)
+	canonical, err := document.Canonical(doc)
 	if err != nil || json.Unmarshal(canonical, &fields) != nil {
 		return nil
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
@@ -67,7 +68,7 @@ func (s *Scheduler) update(st *state, t *actors.Turn[state], schedules []program
 		return actors.None{}, err
 	}
 	for _, x := range p.start(schedules) {
-		when, err := actors.ParseCalendar(x.Calendar)
+		when, err := untyped.ParseCalendar(x.Calendar)
 		if err != nil {
 			return actors.None{}, err
 		}
@@ -107,9 +108,9 @@ func (s *Scheduler) endDropped(st *state, t *actors.Turn[state], sent []program.
 
 // enqueue stages jobs. This build may lack their type. They then wait for a process that has it.
 func enqueue(t *actors.Turn[state], jobs []job) {
-	typ := actors.Define("job", func() actors.JobState { return actors.JobState{} })
+	typ := actors.Define("job", func() untyped.JobState { return untyped.JobState{} })
 	typ.Definition().Name = jobactor.Type(t.ID())
-	run := actors.Message[json.RawMessage, actors.None](typ, actors.JobOperation)
+	run := actors.Message[json.RawMessage, actors.None](typ, untyped.JobOperation)
 	for _, j := range jobs {
 		run.Send(t, typ.Ref(j.actorID), j.arguments)
 	}

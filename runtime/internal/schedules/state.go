@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 )
 
@@ -64,7 +64,7 @@ func (x *schedule) ended() bool { return !x.EndedAt.IsZero() }
 
 // next returns the first occurrence after t, or zero if this host cannot read the calendar.
 func (x *schedule) next(t time.Time) time.Time {
-	when, err := actors.ParseCalendar(x.Calendar)
+	when, err := untyped.ParseCalendar(x.Calendar)
 	if err != nil {
 		return time.Time{}
 	}

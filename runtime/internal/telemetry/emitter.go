@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Emitter reports to a log, a sink and a tracer. It is safe for concurrent use.
@@ -71,7 +72,7 @@ func (e *Emitter) pass(ctx context.Context, event Event) {
 
 // LogPanic logs that a function of runtime.Config panicked. Such functions are called too often to log each panic.
 func LogPanic(ctx context.Context, log *slog.Logger, function string, value any) {
-	p := actors.NewPanicked(value)
+	p := usererror.NewPanicked(value)
 	log.LogAttrs(ctx, slog.LevelError, function+" panicked; this is logged once", slog.String("error", p.Error()), slog.String("stack", p.Stack))
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Failure is an error as dead letters, events and the log describe it.
@@ -20,7 +21,7 @@ func FailureOf(err error) Failure {
 	if err == nil {
 		return Failure{}
 	}
-	f := Failure{Kind: errorKind(err), Text: actors.CleanText(errorText(err), 8<<10)}
+	f := Failure{Kind: errorKind(err), Text: usererror.CleanText(errorText(err), 8<<10)}
 	if p, ok := errors.AsType[*actors.Panicked](err); ok {
 		f.Stack = p.Stack
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -132,7 +133,7 @@ func (c *Claimer) start(claimed *store.ClaimedActor, until int64) {
 	if act != nil {
 		act.Continue(claimed)
 	} else {
-		ctx, cancel := context.WithCancelCause(actors.WithTurn(context.Background()))
+		ctx, cancel := context.WithCancelCause(untyped.WithTurn(context.Background()))
 		act = &activation{
 			Actor: actor.New(c.Actors, c.Program.Runnable[claimed.Type], claimed),
 			fence: claimed.Fence, stamp: claimed.Snapshot.Stamp, ctx: ctx, cancel: cancel,

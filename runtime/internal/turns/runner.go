@@ -14,6 +14,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/backoff"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
@@ -60,9 +62,9 @@ func (r *Runner) run(act *activation, t *store.Turn) {
 		switch {
 		case ended:
 		case prepared:
-			r.fail(act, t, actors.NewPanicked(p))
+			r.fail(act, t, usererror.NewPanicked(p))
 		default:
-			r.failSetup(act, t, actors.NewPanicked(p))
+			r.failSetup(act, t, usererror.NewPanicked(p))
 		}
 	}()
 	call, err := act.Prepare(act.attempt.Context, t)
@@ -276,7 +278,7 @@ func (r *Runner) fail(act *activation, t *store.Turn, cause error) {
 	}
 	// A message that continues a run must not get lost, so it is tried until a build can process it (F12).
 	_, inRun := errors.AsType[*actor.RunError](cause)
-	final := !inRun && !actors.IsInternal(t.Operation) && (actors.IsPermanent(cause) || t.Attempts >= t.MaxAttempts)
+	final := !inRun && !untyped.IsInternal(t.Operation) && (actors.IsPermanent(cause) || t.Attempts >= t.MaxAttempts)
 	why := telemetry.FailureOf(cause)
 	f := &store.Failure{
 		Fence: act.fence, Message: t.Message.ID, Sequence: t.Sequence, Final: final,
@@ -338,7 +340,7 @@ func (r *Runner) failAction(act *activation, t *store.Turn, action string, cause
 	ended := false
 	defer func() {
 		if panicked := recover(); !ended {
-			r.fail(act, t, actors.NewPanicked(panicked))
+			r.fail(act, t, usererror.NewPanicked(panicked))
 		}
 	}()
 	_, inRun := errors.AsType[*actor.RunError](cause) // the message that has continued a run must not be rejected for it

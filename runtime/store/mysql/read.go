@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
@@ -83,15 +84,15 @@ func (s *session) snapshots(keys []store.Key) (map[store.Key]actors.Snapshot, er
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.
-func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
-	return read(ctx, s, "read stamps", func(q *session) ([]actors.Progress, error) {
+func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]untyped.Progress, error) {
+	return read(ctx, s, "read stamps", func(q *session) ([]untyped.Progress, error) {
 		var args []any
 		for _, k := range keys {
 			args = append(args, k.Type, k.ID)
 		}
-		found := make(map[store.Key]actors.Progress, len(keys))
+		found := make(map[store.Key]untyped.Progress, len(keys))
 		err := q.each(stampsRead, 2, args, func(r row) error {
-			found[store.Key{Type: r.text(0), ID: r.text(1)}] = actors.Progress{
+			found[store.Key{Type: r.text(0), ID: r.text(1)}] = untyped.Progress{
 				Stamp: actors.Stamp{Instance: r.text(2), Revision: r.int(3), Message: r.text(4)}, Committed: r.int(5),
 			}
 			return nil
@@ -99,7 +100,7 @@ func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progres
 		if err != nil {
 			return nil, err
 		}
-		stamps := make([]actors.Progress, len(keys))
+		stamps := make([]untyped.Progress, len(keys))
 		for n, k := range keys {
 			stamps[n] = found[k]
 		}

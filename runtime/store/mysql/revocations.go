@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var (
@@ -15,7 +15,7 @@ var (
 )
 
 // Revoke writes what was revoked under the next position, and forgets what is older than keep.
-func (s *engine) Revoke(ctx context.Context, r actors.Revoked, keep time.Duration) error {
+func (s *engine) Revoke(ctx context.Context, r untyped.Revoked, keep time.Duration) error {
 	return s.write(ctx, "revoke", func(w *work) error {
 		if _, err := w.exec(revocationLock); err != nil {
 			return err

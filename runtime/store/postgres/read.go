@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
@@ -52,8 +53,8 @@ func (s *engine) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snap
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.
-func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
-	stamps := make([]actors.Progress, len(keys))
+func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]untyped.Progress, error) {
+	stamps := make([]untyped.Progress, len(keys))
 	if len(keys) == 0 {
 		return stamps, nil
 	}
@@ -61,7 +62,7 @@ func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progres
 	err := s.read(ctx, "read stamps", func(p *pipe) {
 		p.query(stampsRead, func(rows pgx.Rows) error {
 			var place int
-			var stamp actors.Progress
+			var stamp untyped.Progress
 			if err := rows.Scan(&place, &stamp.Instance, &stamp.Revision, &stamp.Message, &stamp.Committed); err != nil {
 				return err
 			}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var (
@@ -14,7 +14,7 @@ var (
 )
 
 // Revoke writes what was revoked under the next position, and forgets what is older than keep.
-func (s *engine) Revoke(ctx context.Context, r actors.Revoked, keep time.Duration) error {
+func (s *engine) Revoke(ctx context.Context, r untyped.Revoked, keep time.Duration) error {
 	return s.transact(ctx, "revoke", lockTimeout, func(w *work) error {
 		offset := s.offset.Load()
 		w.exec(revocationLock)

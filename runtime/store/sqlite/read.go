@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
@@ -61,11 +62,11 @@ func list(texts []string) string {
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.
-func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress, error) {
-	stamps := make([]actors.Progress, len(keys))
+func (s *engine) Stamps(ctx context.Context, keys []store.Key) ([]untyped.Progress, error) {
+	stamps := make([]untyped.Progress, len(keys))
 	err := s.read(ctx, "read stamps", func(q session) error {
 		return q.all(stampsRead, func(r row) error {
-			stamps[r.int(0)] = actors.Progress{Stamp: actors.Stamp{Instance: r.text(1), Revision: r.int(2), Message: r.text(3)}, Committed: r.int(4)}
+			stamps[r.int(0)] = untyped.Progress{Stamp: actors.Stamp{Instance: r.text(1), Revision: r.int(2), Message: r.text(3)}, Committed: r.int(4)}
 			return nil
 		}, addresses(keys))
 	})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
@@ -177,7 +178,7 @@ type WriteLimit = store.WriteLimit
 
 // Write implements Store.Write.
 func (s *engine) Write(ctx context.Context, f func(ctx context.Context, tx *sql.Tx) error) error {
-	if actors.InTransaction(ctx) {
+	if untyped.InTransaction(ctx) {
 		return actors.ErrInsideTransaction
 	}
 	if s.isClosed() {
@@ -236,7 +237,7 @@ func callLimited(ctx context.Context, one *sql.Conn, tx *sql.Tx, f func(ctx cont
 		stop()
 		_ = one.Raw(func(any) error { allow(); return nil }) // waits for a statement that a goroutine of f may be running
 	}()
-	return f(actors.WithTransaction(ctx), tx)
+	return f(untyped.WithTransaction(ctx), tx)
 }
 
 // beginContext bounds the wait for the file's lock without binding the transaction: database/sql watches Done only.

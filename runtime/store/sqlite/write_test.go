@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
@@ -96,7 +97,7 @@ func TestWriteMarksItsContext(t *testing.T) {
 	for name, s := range shops(t, sqlite.Config{}) {
 		t.Run(name, func(t *testing.T) {
 			err := s.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
-				if !actors.InTransaction(ctx) {
+				if !untyped.InTransaction(ctx) {
 					t.Error("the ctx is not marked as inside a transaction")
 				}
 				return s.Write(ctx, insertOrder)

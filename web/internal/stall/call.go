@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
@@ -135,7 +134,7 @@ func run[T any](ctx context.Context, s *Store, c *call, do func(context.Context)
 		isFinished := false
 		defer func() {
 			if !isFinished {
-				failure = actors.NewPanicked(recover())
+				failure = usererror.NewPanicked(recover())
 			}
 		}()
 		value, failure = do(working)

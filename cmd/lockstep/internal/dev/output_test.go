@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // crash panics, and stores the line at which it does.
@@ -31,7 +31,7 @@ func TestPanicsAreFoundInEachLogFormat(t *testing.T) {
 	var line int
 	library := func(h slog.Handler) {
 		defer func() {
-			p := actors.NewPanicked(recover())
+			p := usererror.NewPanicked(recover())
 			slog.New(h).Error("request failed", "error", p, "stack", p.Stack)
 		}()
 		crash(&line)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // busyRetry is how long an outbox waits before it retries a mailbox that another transaction has locked.
@@ -250,7 +251,7 @@ func (d *Delivery) delay(x *Staged, until int64, failed int) {
 // deliver moves one message, or delays it.
 func (b *Batch) deliver(x *Staged, d *Delivery) error {
 	e := store.Enqueue{Message: x.Message, Cap: d.Cap}
-	if actors.IsInternal(x.Message.Operation) {
+	if untyped.IsInternal(x.Message.Operation) {
 		if i := b.actors[x.pair().Target]; i == nil || i.Next == 1 { // the actor was destroyed
 			d.Gone = append(d.Gone, x)
 			return nil
@@ -398,7 +399,7 @@ func (o *Occurrence) following(now int64) (int64, error) {
 	}
 	switch {
 	case o.Calendar != "":
-		when, err := actors.ParseCalendar(o.Calendar)
+		when, err := untyped.ParseCalendar(o.Calendar)
 		return when.From(time.UnixMicro(at)).UnixMicro(), err
 	case o.Interval != 0:
 		return o.Next + ((at-o.Next)/o.Interval+1)*o.Interval, nil

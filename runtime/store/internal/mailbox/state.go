@@ -8,6 +8,8 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // markChanged adds the row of an instance to the changes.
@@ -110,7 +112,7 @@ func (b *Batch) canRun(i *Instance, m *Message) bool {
 // exhausted reports whether a message has no attempt left. While the actor has an unfinished run, only a final failure of its handler ends a
 // message, because the code of the run may have used the attempts (F12).
 func exhausted(i *Instance, m *Message) bool {
-	return m.Attempts >= m.MaxAttempts && i.History == "" && !actors.IsInternal(m.Operation)
+	return m.Attempts >= m.MaxAttempts && i.History == "" && !untyped.IsInternal(m.Operation)
 }
 
 const ownerLostText = "the process that ran it ended or lost its lease during the last attempt"
@@ -138,7 +140,7 @@ func (b *Batch) endAsDeadLetter(i *Instance, m *Message, kind, text, stack strin
 	c.Status, c.ErrorKind, c.ErrorText = store.Dead, kind, text
 	b.endHead(i, c)
 	m.Status, m.ErrorKind, m.FinishedAt = store.Dead, kind, Time(b.Now)
-	d := store.DeadLetter{ID: m.ID, Message: m.Message, ErrorKind: actors.CleanText(kind, store.MaxErrorKind), ErrorText: text, FailedAt: m.FinishedAt}
+	d := store.DeadLetter{ID: m.ID, Message: m.Message, ErrorKind: usererror.CleanText(kind, store.MaxErrorKind), ErrorText: text, FailedAt: m.FinishedAt}
 	b.changes.Dead = append(b.changes.Dead, Dead{d, stack})
 	return d, b.answerCaller(m, errors.New(text))
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // held returns the instance whose lease a fence holds, or why there is none.
@@ -302,7 +303,7 @@ func (b *Batch) joinResults(e *store.Enqueue, i *Instance) bool {
 	if last == nil || !bytes.Equal(last.Meta, m.Meta) {
 		return false
 	}
-	joined, ok := actors.JoinResults(
+	joined, ok := untyped.JoinResults(
 		actors.Call{Operation: last.Operation, Arguments: last.Arguments}, actors.Call{Operation: m.Operation, Arguments: m.Arguments})
 	if !ok {
 		return false

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // Priorities are those that effects can have, the first to start first.
@@ -153,12 +153,12 @@ func sorted(names []string, partitions map[string]*limited) (list []*limited) {
 // limited is a queue or a partition during a claim.
 type limited struct {
 	*Limit
-	limit      actors.Limit
+	limit      untyped.Limit
 	inProgress int
 	changed    bool
 }
 
-func (c *Claim) limited(limit actors.Limit, partition string) *limited {
+func (c *Claim) limited(limit untyped.Limit, partition string) *limited {
 	l := &limited{Limit: &Limit{Partition: partition}, limit: limit}
 	if n := slices.IndexFunc(c.Limits, func(r *Limit) bool { return r.Partition == partition }); n >= 0 {
 		l.Limit = c.Limits[n]

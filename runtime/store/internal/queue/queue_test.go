@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // started is an effect that a claim has started.
@@ -21,13 +21,13 @@ type simulation struct {
 	limits     map[string]*Limit
 	after      string
 	now        int64
-	total      actors.Limit
-	partition  actors.Limit
+	total      untyped.Limit
+	partition  untyped.Limit
 	inProgress map[string]int
 	started    map[string][]started // by partition; "" has all
 }
 
-func newSimulation(total, partition actors.Limit) *simulation {
+func newSimulation(total, partition untyped.Limit) *simulation {
 	return &simulation{
 		limits: map[string]*Limit{}, now: 1_000_000_000, total: total, partition: partition, inProgress: map[string]int{}, started: map[string][]started{},
 	}
@@ -69,7 +69,7 @@ func (s *simulation) claim(slots int, waiting map[string][]int) *store.QueueClai
 }
 
 // checkRate compares each period between two starts with what the limit allows in it.
-func checkRate(t *testing.T, what string, l actors.Limit, all []started) {
+func checkRate(t *testing.T, what string, l untyped.Limit, all []started) {
 	t.Helper()
 	for i := range all {
 		weight := 0
@@ -86,8 +86,8 @@ func checkRate(t *testing.T, what string, l actors.Limit, all []started) {
 func TestF25_RandomClaimsStayWithinTheRate(t *testing.T) {
 	for seed := range uint64(200) {
 		random := rand.New(rand.NewPCG(seed, 1))
-		limit := func() actors.Limit {
-			return actors.Limit{Rate: 1 + random.IntN(50), Per: time.Duration(1+random.IntN(3)) * time.Second, Burst: 5 + random.IntN(10)}
+		limit := func() untyped.Limit {
+			return untyped.Limit{Rate: 1 + random.IntN(50), Per: time.Duration(1+random.IntN(3)) * time.Second, Burst: 5 + random.IntN(10)}
 		}
 		s := newSimulation(limit(), limit())
 		for range 300 {
@@ -114,7 +114,7 @@ func TestF25_RandomClaimsStayWithinTheRate(t *testing.T) {
 
 // An effect may start exactly when the last claim said so, and not earlier.
 func TestNextIsWhenTheNextEffectStarts(t *testing.T) {
-	s := newSimulation(actors.Limit{}, actors.Limit{Rate: 3, Per: time.Second, Burst: 2})
+	s := newSimulation(untyped.Limit{}, untyped.Limit{Rate: 3, Per: time.Second, Burst: 2})
 	waiting := map[string][]int{"/a": {1, 1, 2, 1}}
 	for range 20 {
 		q := s.claim(1, waiting)

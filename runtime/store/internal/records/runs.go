@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 var (
@@ -15,7 +16,7 @@ var (
 )
 
 // History reads the turns of a run in order. The statement returns a part of them backwards, and each names the one before.
-func (s *Store) History(ctx context.Context, last string) (turns []actors.HistoryTurn, err error) {
+func (s *Store) History(ctx context.Context, last string) (turns []untyped.HistoryTurn, err error) {
 	for next := last; next != ""; {
 		results, err := s.db.Read(ctx, "read the history of a run", historyRead.with(Args{"last": next}))
 		if err != nil {
@@ -23,7 +24,7 @@ func (s *Store) History(ctx context.Context, last string) (turns []actors.Histor
 		}
 		next = ""
 		for _, r := range results[0] {
-			turns = append(turns, actors.HistoryTurn{MessageID: r.text(0), Sequence: r.int64(1), Operation: r.text(2), Arguments: r.doc(3), Entry: r.doc(4)})
+			turns = append(turns, untyped.HistoryTurn{MessageID: r.text(0), Sequence: r.int64(1), Operation: r.text(2), Arguments: r.doc(3), Entry: r.doc(4)})
 			next = r.text(5)
 		}
 	}

@@ -37,7 +37,7 @@ func (c *Call) Act(ctx context.Context, tx actors.Tx, classify func(error) store
 		finished := false
 		defer func() {
 			if !finished {
-				panicked = actors.NewPanicked(recover())
+				panicked = usererror.NewPanicked(recover())
 			}
 		}()
 		result, err = c.Write.Write(ctx, c.Unwrap(tx), tx)
