@@ -171,7 +171,7 @@ func RowByRow[R any](rows []R, part func(R) error, refused func(error) bool, del
 	return nil
 }
 
-// FoundEarlier reports whether a flush answers an enqueue with what an earlier transaction has stored (store.Confirmer).
+// FoundEarlier reports whether a flush answers an enqueue with what an earlier transaction has stored (store.Standby).
 func FoundEarlier(f *store.Flush) bool {
 	return slices.ContainsFunc(f.Enqueues, func(e *store.Enqueue) bool { return e.Outcome == store.Duplicate || e.Outcome == store.Conflict })
 }
