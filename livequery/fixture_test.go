@@ -184,13 +184,14 @@ func (db *database) openStore(ctx context.Context) (store.Store, error) {
 // watchedStore counts what live queries ask of a store, and can fail it.
 type watchedStore struct {
 	store.Store
-	store.RowWriter
-	store.ExactKeys
 	reads, polls atomic.Int64
 	down         atomic.Bool
 }
 
 var errDown = errors.New("connection refused")
+
+// Traits hides those of the server. A listener that waits for the network would stop the bubble's clock.
+func (*watchedStore) Traits() store.Traits { return store.Traits{} }
 
 func (s *watchedStore) ReadRows(ctx context.Context, r store.RowsRead) (store.RowsResult, error) {
 	if s.reads.Add(1); s.down.Load() {
@@ -229,7 +230,7 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 	t := db.t
 	s, err := db.openStore(t.Context())
 	must(t, err)
-	a := &app{t: t, store: &watchedStore{Store: s, RowWriter: s.(store.RowWriter), ExactKeys: s.(store.ExactKeys)}, mux: http.NewServeMux()}
+	a := &app{t: t, store: &watchedStore{Store: s}, mux: http.NewServeMux()}
 	cfg.Types, cfg.Logger = append(cfg.Types, orders, oneOrder), slog.New(slog.NewTextHandler(&a.log, nil))
 	a.rt, err = runtime.Open(t.Context(), a.store, cfg)
 	must(t, err)

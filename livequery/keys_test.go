@@ -121,42 +121,33 @@ func TestQ20_TriggersOf05WorkUntilAMigrationReplacesThem(t *testing.T) {
 }
 
 // uncheckedStore cannot read the schema.
-type uncheckedStore struct{ *watchedStore }
+type uncheckedStore struct{ store.Store }
 
 func (uncheckedStore) MissingTriggers(context.Context, []store.Table) ([]store.Trigger, error) {
 	return nil, errDown
 }
 
-func TestQ20_KeysAreFollowedIfTheCheckFailsOrTheStoreHasNoExactKeys(t *testing.T) {
-	for name, wrap := range map[string]func(store.Store) store.Store{
-		"failing check": func(s store.Store) store.Store {
-			return uncheckedStore{&watchedStore{Store: s, ExactKeys: s.(store.ExactKeys)}}
-		},
-		"no exact keys": func(s store.Store) store.Store { return struct{ store.Store }{s} },
-	} {
-		t.Run(name, func(t *testing.T) {
-			onDatabase(t, "sqlite", func(t *testing.T, db *database) {
-				db.installTriggers(tablesOf05...)
-				s, err := db.openStore(t.Context())
-				must(t, err)
-				defer func() { must(t, s.Close()) }()
-				rt, err := runtime.Open(t.Context(), wrap(s), runtime.Config{
-					Types: []actors.AnyType{myOrders}, Policy: actors.InsecureAllowAll(), Logger: slog.New(slog.DiscardHandler),
-				})
-				must(t, err)
-				defer func() { must(t, rt.Close()) }()
-				var shown atomic.Value
-				address := actors.Address{Type: myOrders.Name(), ID: "1"}
-				defer rt.FollowQuery(address, func(s actors.Snapshot) { shown.Store(*s.Rows.Value.(*string)) })()
-				_, err = rt.ReadQuery(t.Context(), address)
-				must(t, err)
-				db.exec("DELETE FROM orders WHERE id = 1")
-				if pass(time.Second); shown.Load() != "1" {
-					t.Errorf("the result is %v, want 1", shown.Load())
-				}
-			})
+func TestQ20_KeysAreFollowedIfTheCheckFails(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		db.installTriggers(tablesOf05...)
+		s, err := db.openStore(t.Context())
+		must(t, err)
+		defer func() { must(t, s.Close()) }()
+		rt, err := runtime.Open(t.Context(), uncheckedStore{s}, runtime.Config{
+			Types: []actors.AnyType{myOrders}, Policy: actors.InsecureAllowAll(), Logger: slog.New(slog.DiscardHandler),
 		})
-	}
+		must(t, err)
+		defer func() { must(t, rt.Close()) }()
+		var shown atomic.Value
+		address := actors.Address{Type: myOrders.Name(), ID: "1"}
+		defer rt.FollowQuery(address, func(s actors.Snapshot) { shown.Store(*s.Rows.Value.(*string)) })()
+		_, err = rt.ReadQuery(t.Context(), address)
+		must(t, err)
+		db.exec("DELETE FROM orders WHERE id = 1")
+		if pass(time.Second); shown.Load() != "1" {
+			t.Errorf("the result is %v, want 1", shown.Load())
+		}
+	})
 }
 
 func TestQ20_ChangeOfANeighborCausesNoReadAtASubscribeOrASync(t *testing.T) {

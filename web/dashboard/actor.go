@@ -87,8 +87,6 @@ type actorData struct {
 	State     *runtime.Revision `json:"state,omitempty"` // after the selected message if that is known, and otherwise the newest
 
 	EffectErrors map[string]string `json:"effect_errors,omitempty"` // texts by the ids of Effects, if the operator may read them
-
-	listedJob bool
 }
 
 func readActor(ctx context.Context, s source, p actorParams) (d actorData, err error) {
@@ -100,7 +98,7 @@ func readActor(ctx context.Context, s source, p actorParams) (d actorData, err e
 	if err != nil {
 		return d, err
 	}
-	d.OpenPages, d.listedJob = open[0], p.isListedJob(ctx, s)
+	d.OpenPages = open[0]
 	if err := d.readEffectErrors(ctx, s); err != nil {
 		return d, err
 	}

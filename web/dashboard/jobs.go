@@ -2,7 +2,6 @@ package dashboard
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -32,16 +31,6 @@ func jobPath(name string) string { return jobsPath + "/" + segment(name) }
 
 // isJob reports whether the actor is a job, which takes no message from an operator.
 func (k actorKey) isJob() bool { return jobactor.IsType(k.Type) }
-
-// isListedJob reports whether the actor is a job that the store can list and cancel. Otherwise operators act on the actor.
-func (k actorKey) isListedJob(ctx context.Context, s source) bool {
-	name, isJob := jobactor.Name(k.Type)
-	if !isJob {
-		return false
-	}
-	_, err := s.admin.ListJobs(ctx, runtime.JobSelection{Name: name, IDs: []string{}})
-	return !errors.Is(err, errors.ErrUnsupported)
-}
 
 // actorOrJobPath returns the page on which operators act on an actor.
 func actorOrJobPath(typ, id string) string {
@@ -198,14 +187,12 @@ type jobData struct {
 	Summary jobSummary `json:"summary"`
 	runtime.JobList
 
-	listed   jobParams // with Exact, if the search was for an id or a key
-	unlisted bool      // the store is no store.JobStore
+	listed jobParams // with Exact, if the search was for an id or a key
 }
 
 // readJob also accepts a name that has no jobs, so that the page remains when the last job of an unknown name is cancelled.
 func readJob(ctx context.Context, s source, p jobParams) (d jobData, err error) {
-	err = d.readList(ctx, s, p)
-	if d.unlisted = errors.Is(err, errors.ErrUnsupported); err != nil && !d.unlisted {
+	if err := d.readList(ctx, s, p); err != nil {
 		return d, err
 	}
 	all, err := readJobs(ctx, s, struct{}{})

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -16,10 +15,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -172,26 +168,6 @@ func TestJobsAreNotAmongTheActors(t *testing.T) {
 		follow(p, ".head", "Open job")
 		wantRows(t, p, 1)
 	})
-}
-
-func TestJobIsCancelledAsAnActorIfTheStoreCannotListJobs(t *testing.T) {
-	db, err := sqlite.Open(t.Context(), ":memory:")
-	failOn(t, err)
-	mail, log := actors.Job[string]("send_mail"), slog.New(slog.DiscardHandler)
-	rt, err := runtime.Open(t.Context(), struct{ store.Store }{db}, runtime.Config{
-		Jobs: []actors.JobExecutor{taking(mail, 0)}, Policy: actors.InsecureAllowAll(), Logger: log,
-	})
-	failOn(t, err)
-	t.Cleanup(func() { failOn(t, errors.Join(rt.Close(), db.Close())) })
-	failOn(t, mail.Enqueue(t.Context(), rt, ""))
-	live, err := web.New(rt, web.Config{Identify: identifyByHeader, Build: "test", Logger: log})
-	failOn(t, err)
-	site := webtest.Serve(t, live, Handler("/ops", rt, live))
-	waitForHub(live)
-	p := site.Visitor().Get("/ops/jobs")
-	for _, link := range []string{"send_mail", "their actors", "job:send_mail /", "Destroy"} {
-		follow(p, "main", link)
-	}
 }
 
 func TestOwnPageMayLieBelowJobs(t *testing.T) {

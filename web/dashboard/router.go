@@ -241,9 +241,6 @@ func explain(err error) error {
 		}
 		return web.Fail(http.StatusConflict, web.CodeKeyUsed, "This form was already sent, and was not carried out again. Its outcome: "+string(e.Outcome)+".")
 	}
-	if errors.Is(err, errors.ErrUnsupported) {
-		return web.Fail(http.StatusNotFound, web.CodeNotFound, "The store of this application does not support this page.")
-	}
 	if _, ok := errors.AsType[*actors.UnknownType](err); ok {
 		return web.Fail(http.StatusNotFound, web.CodeNotFound, "This build does not have that actor type.")
 	}

@@ -4,7 +4,6 @@ package field
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -111,8 +110,8 @@ func TestG35_SettingsThatSkipTheStandbyAreWarnedOf(t *testing.T) {
 		db := must(postgres.Open(t.Context(), postgresDSN(primary)+parameters, postgres.Config{Logger: slog.New(slog.DiscardHandler)}))
 		defer func() { _ = db.Close() }()
 		for _, err := range db.Warnings() {
-			if weak, ok := errors.AsType[*postgres.WeakCommit](err); ok && weak.Setting == "synchronous_commit" {
-				return weak.Error()
+			if strings.Contains(err.Error(), "synchronous_commit") {
+				return err.Error()
 			}
 		}
 		return ""

@@ -22,7 +22,6 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/bus"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -194,7 +193,7 @@ func (w *wiring) openBus(db store.Store) (b *lossyBus, err error) {
 	case "redis":
 		b.Bus, err = redis.Open(w.viaProxy(redisURL()), redis.Config{Channel: w.Channel})
 	default:
-		b.Bus, _ = db.(bus.Bus)
+		b.Bus = db.Traits().Bus
 	}
 	return b, err
 }
