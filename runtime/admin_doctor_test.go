@@ -194,7 +194,8 @@ func TestDoctorWarnsOfLateOutboxes(t *testing.T) {
 		expectCheck(t, diagnosis(t, rt), "outboxes", runtime.Pass, "")
 		pass(5 * time.Minute)
 		by := diagnosis(t, rt)
-		expectCheck(t, by, "outboxes", runtime.Warn, "a reminder for 4m0s, a message between actors for 5m0s")
+		expectCheck(t, by, "outboxes", runtime.Warn, "a reminder for 4m") // the clock of a server keeps running
+		expectCheck(t, by, "outboxes", runtime.Warn, "a message between actors for 5m")
 		expectCheck(t, by, "process", runtime.Pass, "")
 	})
 }
