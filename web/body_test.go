@@ -66,7 +66,7 @@ func TestS17_WrongOrUnknownCharsetIsRefused(t *testing.T) {
 		wantAnswer(t, contentType, post(t, h, "/", body, with(wantsJSON, "Content-Type", contentType)), 415, "send it in UTF-8")
 	}
 	notUTF8 := post(t, h, "/", "{\"body\":\"Gr\xfc\xdfe\"}", with(wantsJSON, "Content-Type", "application/json; charset=UTF-8"))
-	wantAnswer(t, "JSON that is not UTF-8", notUTF8, 400, "malformed")
+	wantAnswer(t, "JSON that is not UTF-8", notUTF8, 422, "not valid UTF-8")
 }
 
 func TestBodyThatAMiddlewareHasReadIsNoEmptyForm(t *testing.T) {

@@ -14,9 +14,9 @@ import (
 
 // The limits of the line that shows an encoding.
 const (
-	leadBytes    = 16  // before its first special character
-	shownBytes   = 60  // of its text
-	excerptBytes = 512 // that are decoded; they give more than shownBytes in each encoding
+	leadBytes       = 8   // before its first special character
+	shownCharacters = 30  // fit beside a radio button on a phone
+	excerptBytes    = 512 // that are decoded; they give more than shownCharacters in each encoding
 )
 
 // Spelling is an encoding with a sample of the file as it reads that. It is stored.
@@ -70,7 +70,7 @@ func excerptOf(line []byte) (x excerpt) {
 	}
 	x.content = line[:min(len(line), excerptBytes)]
 	var seen [256]bool
-	for _, b := range line[:min(len(line), shownBytes)] {
+	for _, b := range line[:min(len(line), shownCharacters)] {
 		if isSpecial(b) && !seen[b] {
 			seen[b], x.variety = true, x.variety+1
 		}
@@ -85,7 +85,10 @@ func (x excerpt) in(e namedEncoding) string {
 	if x.isCut {
 		line = "…" + line
 	}
-	return shorten(line, shownBytes)
+	if characters := []rune(line); len(characters) > shownCharacters {
+		return string(characters[:shownCharacters]) + "…"
+	}
+	return line
 }
 
 // chooseExcerpts returns the line with the most variety among those that are not UTF-8, and the one among those that are. Variety tells

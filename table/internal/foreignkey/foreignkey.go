@@ -37,15 +37,15 @@ type Column struct {
 
 // These statements return a row for each column of a key. $1 is the name of a parent and $2 that of a child, and NULL stands for any.
 // PostgreSQL copies a key to each partition. Such a copy counts only if the caller names its table. A privilege is NULL for a table
-// that has just been dropped.
+// that has just been dropped. CROSS JOIN keeps SQLite from reading the keys again for each table and column.
 const (
 	onSQLite = `
 		SELECT t.name || ' ' || k.id, format('"%w"', t.name), t.name, format('"%w"', t.name), t.name, format('"%w"', parent.name),
 			k.on_delete, iif(t.wr, '', '_rowid_'), TRUE,
 			c.name, coalesce(referred.name, k."to", ''), c."notnull", NOT (c."notnull" OR c.pk OR c.hidden), TRUE
 		FROM pragma_table_list t CROSS JOIN pragma_foreign_key_list(t.name) k
-		JOIN sqlite_schema parent ON parent.type = 'table' AND parent.name = k."table" COLLATE NOCASE
-		JOIN pragma_table_xinfo(t.name) c ON c.name = k."from" COLLATE NOCASE
+		CROSS JOIN sqlite_schema parent ON parent.type = 'table' AND parent.name = k."table" COLLATE NOCASE
+		CROSS JOIN pragma_table_xinfo(t.name) c ON c.name = k."from" COLLATE NOCASE
 		LEFT JOIN pragma_table_xinfo(k."table") referred ON coalesce(referred.name = k."to" COLLATE NOCASE, referred.pk = k.seq + 1)
 		WHERE t.schema = 'main' AND t.type = 'table' AND k."table" COLLATE NOCASE = coalesce($1, k."table")
 			AND t.name COLLATE NOCASE = coalesce($2, t.name)
