@@ -5,12 +5,6 @@ import (
 	"time"
 )
 
-// The highest acceptable ratios between today and release 0.6.
-const (
-	storingLimit = "0.333"
-	waitLimit    = "1"
-)
-
 // figures are the results of one build on one database.
 type figures struct {
 	checking, storing, cleanup cost
@@ -32,27 +26,27 @@ func (f figures) wait(percent int) float64 {
 }
 
 func printTable(kind string, released, today figures) {
-	row := func(label string, places int, limit string, of func(figures) float64) {
+	row := func(label string, places int, of func(figures) float64) {
 		ratio := "-"
 		if of(released) > 0 {
 			ratio = fmt.Sprintf("%.3f", of(today)/of(released))
 		}
-		fmt.Printf("| %s | %.*f | %.*f | %s | %s |\n", label, places, of(released), places, of(today), ratio, limit)
+		fmt.Printf("| %s | %.*f | %.*f | %s |\n", label, places, of(released), places, of(today), ratio)
 	}
-	fmt.Printf("| %s, %d rows | 0.6 | today | ratio | at most |\n|---|--:|--:|--:|--:|\n", kind, *rows)
-	row("upload and check, CPU seconds", 2, "", func(f figures) float64 { return f.checking.processor() })
-	row("upload and check, seconds", 2, "", func(f figures) float64 { return f.checking.elapsed })
-	row("storing, CPU seconds", 2, storingLimit, func(f figures) float64 { return f.storing.processor() })
+	fmt.Printf("| %s, %d rows | 0.7 | today | ratio |\n|---|--:|--:|--:|\n", kind, *rows)
+	row("upload and check, CPU seconds", 2, func(f figures) float64 { return f.checking.processor() })
+	row("upload and check, seconds", 2, func(f figures) float64 { return f.checking.elapsed })
+	row("storing, CPU seconds", 2, func(f figures) float64 { return f.storing.processor() })
 	if kind == "postgres" {
-		row("of these, the backends", 2, "", func(f figures) float64 { return f.storing.backends })
+		row("of these, the backends", 2, func(f figures) float64 { return f.storing.backends })
 	}
-	row("storing, seconds", 2, "", func(f figures) float64 { return f.storing.elapsed })
-	row("cleanup, CPU seconds", 2, "", func(f figures) float64 { return f.cleanup.processor() })
+	row("storing, seconds", 2, func(f figures) float64 { return f.storing.elapsed })
+	row("cleanup, CPU seconds", 2, func(f figures) float64 { return f.cleanup.processor() })
 	if *withSaves {
-		row("saves", 0, "", func(f figures) float64 { return float64(len(f.waits)) })
-		row("wait of a save, p50, ms", 1, "", func(f figures) float64 { return f.wait(50) })
-		row("wait of a save, p99, ms", 1, waitLimit, func(f figures) float64 { return f.wait(99) })
-		row("wait of a save, longest, ms", 1, waitLimit, func(f figures) float64 { return f.wait(100) })
+		row("saves", 0, func(f figures) float64 { return float64(len(f.waits)) })
+		row("wait of a save, p50, ms", 1, func(f figures) float64 { return f.wait(50) })
+		row("wait of a save, p99, ms", 1, func(f figures) float64 { return f.wait(99) })
+		row("wait of a save, longest, ms", 1, func(f figures) float64 { return f.wait(100) })
 	}
 	fmt.Println()
 }

@@ -1,4 +1,4 @@
-// Command imports measures a CSV import into a generated application, beside that of release 0.6. README.md has the method.
+// Command imports measures a CSV import into a generated application, beside that of release 0.7. README.md has the method.
 package main
 
 import (
@@ -86,7 +86,7 @@ func run(ctx context.Context) (err error) {
 	if err := os.Setenv("FILE_STORE", filepath.Join(scratch, "files")); err != nil {
 		return err
 	}
-	released, today := &build{name: "0.6", commit: releasetest.Release06}, &build{name: "today", profiles: *profiles}
+	released, today := &build{name: "0.7", commit: releasetest.Release07}, &build{name: "today", profiles: *profiles}
 	for _, b := range []*build{released, today} {
 		if err := b.compile(ctx, scratch); err != nil {
 			return fmt.Errorf("build %s: %w", b.name, err)
