@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/sqldialect"
 )
 
 // DropChecks removes each CHECK constraint of a table that reads one column and no other, whatever its name. The table keeps its rows,
@@ -30,12 +32,12 @@ func dropChecks(ctx context.Context, db *sql.DB, table, column string) error {
 		return err
 	}
 	defer func() { _ = tx.Rollback() }()
-	var truth string // SQLite has 1 for TRUE
-	if err := tx.QueryRowContext(ctx, `SELECT CAST(TRUE AS text)`).Scan(&truth); err != nil {
+	dialect, err := sqldialect.Of(ctx, tx)
+	if err != nil {
 		return err
 	}
 	drop := dropSQLiteChecks
-	if truth == "true" {
+	if dialect == sqldialect.Postgres {
 		drop = dropPostgresChecks
 	}
 	if err := drop(ctx, tx, table, column); err != nil {

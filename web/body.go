@@ -39,8 +39,9 @@ func (p *post) receive(gate fileGate) (err error) {
 	}
 	switch p.contentType {
 	case jsonType:
-		p.document, err = p.readBody()
-		p.document = charsetOf(p.r.Header).decode(p.document)
+		if p.document, err = p.readBody(); err == nil {
+			p.document, err = charsetOf(p.r.Header).decode(p.document)
+		}
 	case formType, checkType:
 		err = p.readForm()
 	case multipartType:
@@ -88,7 +89,9 @@ func (p *post) readForm() error {
 		if err != nil {
 			return unreadable(err)
 		}
-		p.addValue(charset.decodeText(name), charset.decodeText(value))
+		if err := p.addEncodedValue(charset, name, value); err != nil {
+			return err
+		}
 	}
 	return nil
 }

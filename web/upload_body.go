@@ -204,8 +204,7 @@ func (b *multipartBody) readValue(part *multipart.Part) error {
 		return nil
 	}
 	charset := cmp.Or(charsetOf(http.Header(part.Header)), charsetOf(b.r.Header))
-	b.addValue(charset.decodeText(name), charset.decodeText(string(value)))
-	return nil
+	return b.addEncodedValue(charset, name, string(value))
 }
 
 func (b *multipartBody) readFile(part *multipart.Part) error {

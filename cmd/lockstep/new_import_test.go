@@ -10,8 +10,11 @@ func (b *starterBrowser) useImport() {
 		"Level;many;1;draft;26.3.2027\nErgebnis;11150;8;;"
 	b.uploadCSV("/assets", file)
 	b.WaitText("#import-status", "Your answer is needed")
-	b.inspect("import-questions")
+	b.inspect("import-encoding")
 	b.Click(`[name=encoding][value="Windows-1250"]`)
+	b.Click("#import-check")
+	b.WaitFor(`document.querySelector("[type=radio][name=last]") !== null`)
+	b.inspect("import-questions")
 	b.Click(`[name=last][value="4"]`)
 	b.Click(`[name="columns.1.unit"][value="2"]`)
 	b.Click("#import-check")

@@ -175,4 +175,7 @@ var German = map[string]string{
 	"Too Many Requests":     "Zu viele Anfragen",
 	"Unauthorized":          "Nicht angemeldet",
 	"Unprocessable Entity":  "Die Eingaben können nicht verarbeitet werden",
+
+	"The charset of this request is unknown or does not fit its text. Please send it in UTF-8, and declare that.": "" +
+		"Der Zeichensatz dieser Anfrage ist unbekannt oder passt nicht zu ihrem Text. Bitte senden Sie den Text in UTF-8 und geben Sie das an.",
 }

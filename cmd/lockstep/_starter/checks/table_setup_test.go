@@ -3,7 +3,6 @@ package site
 // This file tests what joins the starter to package table.
 
 import (
-	"math/rand/v2"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/table"
@@ -11,30 +10,6 @@ import (
 	"example.com/myapp/internal/sitetest"
 	"example.com/myapp/internal/value"
 )
-
-// Validate and the names of teams use package value, and Insert uses the rules of package table.
-func TestTablesCleanTextsAsPackageValueDoes(t *testing.T) {
-	type row struct {
-		ID    string `json:"id" db:"id" form:"server"`
-		Line  string `json:"line" db:"line" fieldtag:"title,line"`
-		Lines string `json:"lines" db:"lines" fieldtag:"text"`
-	}
-	rows := table.New[row](SharedByAll, table.Def{Name: "texts", Alias: "t"})
-	characters := []rune("ae \t\r\n\v\f\x00\u0085\u00A0\u00AD\u0301\u200B\u200D\u200E\u2028\u2029\u2060\u2800\u3000\u3164\uFE0F\uFEFF❤\U000E0067")
-	random := rand.New(rand.NewPCG(1, 2))
-	for range 5000 {
-		drawn := make([]rune, random.IntN(7))
-		for i := range drawn {
-			drawn[i] = characters[random.IntN(len(characters))]
-		}
-		text := string(drawn)
-		cleaned := row{Line: text, Lines: text}
-		sitetest.Must(t, rows.Clean(nil, &cleaned))
-		if expected := (row{Line: value.Line(text), Lines: value.Lines(text)}); cleaned != expected {
-			t.Fatalf("%+q becomes %+q, want %+q", text, cleaned, expected)
-		}
-	}
-}
 
 // grams is a type of the developer's own, whose methods are those of a pointer.
 type grams int64

@@ -8,7 +8,6 @@
 package value
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"strconv"
@@ -47,11 +46,14 @@ func Format(v any) string {
 
 // Title is Format for the link that opens a row, which must be neither blank nor very long.
 func Title(v any) string {
-	title := []rune(trimEnd(strings.TrimSpace(Format(v))))
+	title := []rune(strings.TrimSpace(Format(v)))
+	if Line(string(title)) == "" {
+		return "Untitled"
+	}
 	if len(title) > maxTitle {
 		return string(title[:maxTitle]) + "…"
 	}
-	return cmp.Or(string(title), "Untitled")
+	return string(title)
 }
 
 // Reference returns the text of a cell that refers to a row: that row's title, or "" if the cell has no id.
