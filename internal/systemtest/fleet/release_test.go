@@ -95,16 +95,10 @@ func (p deskProcess) upload(t *testing.T, path, key string) (handle string) {
 	return answer.Handles[0]
 }
 
+// Each submit goes to a process of the release and to one of this build.
 func TestS35_RepeatIsStoredOnceBetweenThisBuildAndTheLastRelease(t *testing.T) {
-	program := processtest.Build(t, ".", "./testdata/repeats")
-	for _, release := range releasetest.Sample(releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06) {
-		t.Run(release, func(t *testing.T) { repeatBetweenBuilds(t, release, program) })
-	}
-}
-
-// repeatBetweenBuilds sends each submit to a process of a release and to one of the program.
-func repeatBetweenBuilds(t *testing.T, release, program string) {
-	folder, released := t.TempDir(), releasetest.Build(t, release, "./examples/repeats", []string{"testdata/repeats/main.go"})
+	folder, program := t.TempDir(), processtest.Build(t, ".", "./testdata/repeats")
+	released := releasetest.Build(t, releasetest.Last, "./examples/repeats", []string{"testdata/repeats/main.go"})
 	old, current := startDesk(t, released, folder), startDesk(t, program, folder)
 
 	total := 0

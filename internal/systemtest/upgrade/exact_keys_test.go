@@ -2,61 +2,9 @@ package upgrade
 
 import (
 	"context"
-	"fmt"
 	"testing"
 	"time"
-
-	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/keyed"
 )
-
-func TestQ20_Release05FollowsKeysBesideTheCurrentCodeAndAfterARollback(t *testing.T) {
-	t.Parallel()
-	program := release05.buildPackage(t, "keyed", "program.go")
-	onEachDatabase(t, func(t *testing.T, db *database) {
-		var orders int64
-		wantOrderShown := func(old *process, current *keyed.Process) {
-			t.Helper()
-			orders++
-			db.exec(t, fmt.Sprintf("INSERT INTO orders VALUES (%d, 1)", orders))
-			if old != nil {
-				_, err := fmt.Fprintln(old.input, orders)
-				check(t, err)
-				old.await(t, "done")
-			}
-			check(t, current.Await(t.Context(), orders))
-		}
-		startOld := func() *process {
-			old := start(t, program, "follow", db)
-			old.await(t, "done")
-			return old
-		}
-		startCurrent := func(installTriggers bool) *keyed.Process {
-			current, err := keyed.Start(t.Context(), installTriggers, db.dialect, db.dsn)
-			check(t, err)
-			t.Cleanup(func() { check(t, current.Stop()) })
-			return current
-		}
-		db.exec(t, keyed.CreateOrders)
-		old := startOld()
-
-		current := startCurrent(false)
-		missing, err := current.Runtime.Admin().MissingTriggers(t.Context())
-		check(t, err)
-		equal(t, "missing triggers", len(missing), 0)
-		wantOrderShown(old, current)
-
-		current = startCurrent(true)
-		wantOrderShown(old, current)
-
-		old.kill()
-		dropped, err := current.Runtime.Admin().DropUnusedTriggers(t.Context())
-		check(t, err)
-		equal(t, "tables with the triggers of 0.5", dropped, []string{"orders"})
-		wantOrderShown(nil, current)
-
-		wantOrderShown(startOld(), current)
-	})
-}
 
 func TestU8_Migration4WaitsForNoOpenTransaction(t *testing.T) {
 	t.Parallel()

@@ -3,11 +3,9 @@ package upgrade
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 )
 
@@ -52,51 +50,4 @@ func dateKeys(t *testing.T, db *database) {
 		state = droppedAt.ReplaceAllString(state, `"dropped_at":"`+time.Now().UTC().Format(time.RFC3339)+`"`)
 		db.exec(t, fmt.Sprintf("UPDATE lockstep_instances SET state = %s WHERE id = '%s'", db.literal(state), row[0]))
 	}
-}
-
-func TestJ8_Release04PerformsTheJobsOfKeysAfterARollback(t *testing.T) {
-	t.Parallel()
-	program := release04.build(t)
-	onEachDatabase(t, func(t *testing.T, db *database) {
-		w := &work{release: release04, db: db}
-		db.exec(t, app.CreateSales)
-		replace := func(key, text string, delay time.Duration) {
-			check(t, app.PlainJob.Enqueue(t.Context(), w.rt, app.Step{Text: text}, actors.Replace(key), actors.Available(actors.In(delay))))
-		}
-		// await waits until the keys have this many unfinished messages, reminders and effects, and compares all jobs that have run.
-		await := func(unfinished int, want ...string) {
-			t.Helper()
-			eventually(t, "unfinished work", func() int {
-				return len(db.rows(t, `SELECT 1 FROM lockstep_instances WHERE actor_type = 'job:plain' AND head_sequence <> next_sequence
-					UNION ALL SELECT 1 FROM lockstep_reminders WHERE actor_type = 'job:plain'
-					UNION ALL SELECT 1 FROM lockstep_effects WHERE name = 'plain'`))
-			}, unfinished)
-			got := surplus(w.attempts(t), []string{"spring: new", "summer: new"}) // if this is their hour
-			slices.Sort(got)
-			equal(t, "jobs", got, want)
-		}
-		w.open(t)
-		replace("moved", "outdated", time.Hour)
-		replace("moved", "moved", 2*time.Hour)
-		replace("cancelled", "cancelled", time.Hour)
-		check(t, app.PlainJob.Cancel(t.Context(), w.rt, "cancelled"))
-		w.run(t)
-		eventually(t, "calls that wait", func() int {
-			return len(db.rows(t, "SELECT 1 FROM lockstep_messages WHERE operation = 'replace' AND status = 'live'"))
-		}, 0)
-		w.stop()
-		replace("unhandled", "unhandled", 0)
-
-		db.pass(t, 3*time.Hour)
-		old := start(t, program, "work", db)
-		old.await(t, "open")
-		await(1, "moved: new") // "new" is the version of the application
-		old.kill()
-
-		db.pass(t, time.Hour) // the leases of the old process end
-		w.open(t)
-		w.run(t)
-		replace("moved", "used again", 0)
-		await(0, "moved: new", "unhandled: new", "used again: new")
-	})
 }

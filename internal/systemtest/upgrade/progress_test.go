@@ -14,12 +14,12 @@ import (
 
 // The old process claims a report while the new one has no free worker. It does not know the message, and gives it back.
 func TestN1_ProcessOfTheLastReleaseLosesNoReport(t *testing.T) {
-	program := migration3.build(t)
+	program := lastRelease.build(t)
 	onEachDatabase(t, func(t *testing.T, db *database) {
 		type log struct {
 			Streamed string `json:"streamed"`
 		}
-		logs := actors.Define(app.Logs.Definition().Name, func() log { return log{} })
+		logs := actors.Define(app.Logs.Name(), func() log { return log{} })
 		stream := actors.Effect[actors.None, actors.None](logs, "stream")
 		streamed := actors.Reports(stream, "streamed", func(l *log, _ *actors.Turn[log], r actors.Reported[actors.None, string]) error {
 			l.Streamed += strings.Join(r.Items, "")

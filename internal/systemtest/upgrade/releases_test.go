@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -23,7 +24,7 @@ type release struct {
 	format    int
 	migration int // the last one that only adds, or 0
 	commit    string
-	files     []string // of testdata/app that compile against it
+	files     []string // of testdata/app and testdata/writer that compile against it
 }
 
 var (
@@ -33,20 +34,31 @@ var (
 	release04  = release{"release04", 2, 3, releasetest.Release04, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go", "jobs.go"}}
 	release05  = release{"release05", 2, 3, releasetest.Release05, append(slices.Clone(release04.files), "job_keys.go")}
 	release06  = release{"release06", 2, 4, releasetest.Release06, append(slices.Clone(release05.files), "migration4.go")}
+	release07  = release{"release07", 2, 4, releasetest.Release07, release06.files}
 
-	releases = []release{format1, format2, migration3, release04, release05, release06}
-	// compatible are the releases whose processes can run beside those of the current code.
-	compatible = releases[1:]
+	releases = []release{format1, format2, migration3, release04, release05, release06, release07}
+	// lastRelease is the only one whose processes must work beside those of the current code, and after a rollback.
+	lastRelease = releases[len(releases)-1]
 )
 
 func (r release) hasJobs() bool { return slices.Contains(r.files, "jobs.go") }
 func (r release) hasKeys() bool { return slices.Contains(r.files, "job_keys.go") }
 
 // build compiles the application as a main package of the release, and returns the path of the program.
-func (r release) build(t *testing.T) string { return r.buildPackage(t, "app", r.files...) }
+func (r release) build(t *testing.T) string {
+	var sources []string
+	for _, name := range r.files {
+		found, err := filepath.Glob("testdata/*/" + name)
+		check(t, err)
+		sources = append(sources, found...)
+	}
+	return r.buildFiles(t, "./app", sources...)
+}
 
-// buildPackage is build for the named files of any package in testdata that has a function Main.
-func (r release) buildPackage(t *testing.T, pkg string, names ...string) string {
+var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
+
+// buildFiles is build for any files of which one has a function Main. They become the package pkg.
+func (r release) buildFiles(t *testing.T, pkg string, sources ...string) string {
 	folder := t.TempDir()
 	var files []string
 	add := func(name string, source []byte) {
@@ -54,15 +66,15 @@ func (r release) buildPackage(t *testing.T, pkg string, names ...string) string 
 		check(t, os.WriteFile(files[len(files)-1], source, 0o600))
 	}
 	add("main.go", []byte("package main\n\nfunc main() { Main() }\n"))
-	for _, name := range names {
-		source, err := os.ReadFile(filepath.Join("testdata", pkg, name))
+	for _, name := range sources {
+		source, err := os.ReadFile(name)
 		check(t, err)
-		add(name, bytes.Replace(source, []byte("package "+pkg+"\n"), []byte("package main\n"), 1))
+		add(filepath.Base(filepath.Dir(name))+"_"+filepath.Base(name), packageClause.ReplaceAll(source, []byte("package main")))
 	}
-	return releasetest.Build(t, r.commit, "./"+pkg, files)
+	return releasetest.Build(t, r.commit, pkg, files)
 }
 
-// process is a running program of a release. See app.Main for what it reads and prints.
+// process is a running program of a release. See writer.Main for what it reads and prints.
 type process struct {
 	cmd    *exec.Cmd
 	input  io.Writer

@@ -8,14 +8,9 @@ import (
 )
 
 // A history is the same document in all databases, so SQLite stands for them.
-func TestU4_Format2ContinuesARunThatTheCurrentCodeHasStored(t *testing.T) {
+func TestU4_LastReleaseContinuesARunThatTheCurrentCodeHasStored(t *testing.T) {
 	t.Parallel()
-	for _, r := range compatible {
-		t.Run(r.name, r.continueRun)
-	}
-}
-
-func (r release) continueRun(t *testing.T) {
+	r := lastRelease
 	program, db := r.build(t), newDatabase(t, "sqlite")
 	r.load(t, db)
 	w := findWork(t, r, db)

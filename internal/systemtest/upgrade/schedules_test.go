@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/schedules"
 )
 
-// deployment runs the program in testdata/schedules, with release 0.4 and with the current code, on a clock that the test sets.
+// deployment runs the program in testdata/schedules, with a release and with the current code, on a clock that the test sets.
 type deployment struct {
 	t            *testing.T
 	db           *database
@@ -72,16 +72,38 @@ func (d *deployment) expect(what string, want ...string) {
 	equal(d.t, what, got, want)
 }
 
-func TestJ5_OccurrencesRunOnceAcrossUpgradesAndRollbacks(t *testing.T) {
-	t.Parallel()
-	// Each start has another calendar than the one before it, by which schedules.Start knows that the schedule is stored.
-	const two, three, twice = "0 2 * * *", "0 3 * * *", "0 2,3 * * *"
-	const short, long = `{"region":"eu"}`, `{"full":true,"region":"eu"}`
-	program := release04.buildPackage(t, "schedules", "program.go")
+// Each start has another calendar than the one before it, by which schedules.Start knows that the schedule is stored.
+const (
+	two, three, twice = "0 2 * * *", "0 3 * * *", "0 2,3 * * *"
+	short, long       = `{"region":"eu"}`, `{"full":true,"region":"eu"}`
+)
+
+// onEachDeployment is onEachDatabase with the program of a release.
+func onEachDeployment(t *testing.T, r release, test func(*testing.T, *deployment)) {
+	// A schedule belongs to the path of a main package. With that of these tests, the release and the current code are one program.
+	program := r.buildFiles(t, "./internal/systemtest/upgrade.test", "testdata/schedules/program.go")
 	onEachDatabase(t, func(t *testing.T, db *database) {
 		d := &deployment{t: t, db: db, program: program, log: filepath.Join(t.TempDir(), "jobs"), now: time.Now()}
 		check(t, os.WriteFile(d.log, nil, 0o600))
+		test(t, d)
+	})
+}
 
+// Release 0.4 has not stored to which program a schedule belongs.
+func TestJ5_ChangedScheduleCatchesUpForOneThat04HasEnded(t *testing.T) {
+	t.Parallel()
+	onEachDeployment(t, release04, func(t *testing.T, d *deployment) {
+		d.stopOld(d.startOld("02:30", three, short))
+		d.stopOld(d.startOld("02:40", "0 12 * * *", `"another"`))
+		d.expect("while only another program runs")
+		check(t, d.startCurrent("04:00", "35 3 * * *", long).Stop())
+		d.expect("after a changed schedule has replaced the one that the other program ended", long)
+	})
+}
+
+func TestJ5_OccurrencesRunOnceAcrossUpgradesAndRollbacks(t *testing.T) {
+	t.Parallel()
+	onEachDeployment(t, lastRelease, func(t *testing.T, d *deployment) {
 		d.stopOld(d.startOld("01:00", three, short))
 		current := d.startCurrent("01:30", two, long)
 		check(t, current.Reach(t.Context(), d.at("02:10")))
@@ -103,17 +125,12 @@ func TestJ5_OccurrencesRunOnceAcrossUpgradesAndRollbacks(t *testing.T) {
 				lastRuns = append(lastRuns, s.LastRun.Format("15:04 ")+s.Outcome)
 			}
 		}
-		equal(t, "last runs", lastRuns, []string{"03:00 unknown", "02:00 finished"})
+		equal(t, "last runs", lastRuns, []string{"03:00 finished", "02:00 finished"})
 		d.send(old, d.at("03:10").Format(time.RFC3339))
 		check(t, current.Reach(t.Context(), d.now))
 		old.await(t, "done")
 		d.expect("while both releases run", short)
 		check(t, current.Stop())
 		d.stopOld(old)
-
-		d.stopOld(d.startOld("03:05", "0 12 * * *", `"another"`))
-		d.expect("while only another program of release 0.4 runs")
-		check(t, d.startCurrent("04:00", "0 1 * * *", long).Stop())
-		d.expect("after a changed schedule has replaced those that the other program ended", long)
 	})
 }

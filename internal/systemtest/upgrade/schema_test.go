@@ -205,11 +205,11 @@ func TestU3_UpgradeWaitsUntilAHeartbeatIsStale(t *testing.T) {
 }
 
 // The next release is this code with one more migration.
-func TestU4_AdditiveMigrationLocksOutNoEarlierRelease(t *testing.T) {
-	next, previous := buildWithMigration(t), format2.build(t)
+func TestU4_LastReleaseWorksAfterAnAdditiveMigration(t *testing.T) {
+	next, previous := buildWithMigration(t), lastRelease.build(t)
 	onEachDatabase(t, func(t *testing.T, db *database) {
-		format2.load(t, db)
-		w := findWork(t, format2, db)
+		lastRelease.load(t, db)
+		w := findWork(t, lastRelease, db)
 		for range 2 {
 			if out, err := exec.CommandContext(t.Context(), next, db.dialect, db.dsn).CombinedOutput(); err != nil {
 				t.Fatalf("%v\n%s", err, out)

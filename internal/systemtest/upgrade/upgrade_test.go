@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -41,7 +40,8 @@ func TestStoredDatabasesOpenAndTheirWorkIsCompleted(t *testing.T) {
 
 func TestProgramsOfReleases(t *testing.T) {
 	t.Parallel()
-	program1, program2 := format1.build(t), format2.build(t)
+	r := lastRelease
+	program1, program := format1.build(t), r.build(t)
 
 	t.Run("format1 is migrated once its process is dead", func(t *testing.T) {
 		t.Parallel()
@@ -60,48 +60,45 @@ func TestProgramsOfReleases(t *testing.T) {
 		})
 	})
 
-	for _, r := range releasetest.Sample(compatible...) {
-		program := r.build(t)
-		t.Run(r.name+" opens beside its process", func(t *testing.T) {
-			t.Parallel()
-			onEachDatabase(t, func(t *testing.T, db *database) {
-				old := r.startStoring(t, program, db)
-				openTwiceAtOnce(t, db)
-				old.hangAndKill(t)
+	t.Run(r.name+" opens beside its process", func(t *testing.T) {
+		t.Parallel()
+		onEachDatabase(t, func(t *testing.T, db *database) {
+			old := r.startStoring(t, program, db)
+			openTwiceAtOnce(t, db)
+			old.hangAndKill(t)
 
-				w := findWork(t, r, db)
-				db.pass(t, 2*day)
-				r.dateStates(t, db)
-				w.open(t)
-				w.complete(t, w.runHere)
-			})
+			w := findWork(t, r, db)
+			db.pass(t, 2*day)
+			r.dateStates(t, db)
+			w.open(t)
+			w.complete(t, w.runHere)
 		})
+	})
 
-		// The current code only stores messages and reads. The release's program runs all turns and effects.
-		t.Run(r.name+" works on a database that the current code has created", func(t *testing.T) {
-			t.Parallel()
-			onEachDatabase(t, func(t *testing.T, db *database) {
-				openTwiceAtOnce(t, db)
-				checkFormat1Refuses(t, program1, db)
-				r.startStoring(t, program, db).hangAndKill(t)
+	// The current code only stores messages and reads. The release's program runs all turns and effects.
+	t.Run(r.name+" works on a database that the current code has created", func(t *testing.T) {
+		t.Parallel()
+		onEachDatabase(t, func(t *testing.T, db *database) {
+			openTwiceAtOnce(t, db)
+			checkFormat1Refuses(t, program1, db)
+			r.startStoring(t, program, db).hangAndKill(t)
 
-				w := findWork(t, r, db)
-				db.pass(t, 2*day)
-				r.dateStates(t, db)
-				w.open(t)
-				w.complete(t, func(t *testing.T) { start(t, program, "work", db).await(t, "open") })
-			})
+			w := findWork(t, r, db)
+			db.pass(t, 2*day)
+			r.dateStates(t, db)
+			w.open(t)
+			w.complete(t, func(t *testing.T) { start(t, program, "work", db).await(t, "open") })
 		})
-	}
+	})
 
-	t.Run("format2 works on a database that was migrated from format1", func(t *testing.T) {
+	t.Run(r.name+" works on a database that was migrated from format1", func(t *testing.T) {
 		t.Parallel()
 		onEachDatabase(t, func(t *testing.T, db *database) {
 			format1.load(t, db)
 			w := findWork(t, format1, db)
 			w.open(t)
 			db.exec(t, app.CreateSales)
-			w.complete(t, func(t *testing.T) { start(t, program2, "work", db).await(t, "open") })
+			w.complete(t, func(t *testing.T) { start(t, program, "work", db).await(t, "open") })
 		})
 	})
 }

@@ -30,6 +30,9 @@ const (
 	Release07 = "d7421393"
 )
 
+// Last is the only release whose processes and pages must work beside those of the current code.
+const Last = Release07
+
 // Sample returns the last of these releases, or all of them if LOCKSTEP_TEST_FULL is 1. It is for tests that take long with each.
 func Sample[R any](releases ...R) []R {
 	if isFull() {

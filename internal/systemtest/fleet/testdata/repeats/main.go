@@ -1,4 +1,4 @@
-// Command repeats takes notes with a file, by an Action and by a Write. It compiles with releases 0.3 and 0.4 and with this build, so that they
+// Command repeats takes notes with a file, by an Action and by a Write. It compiles with the last release and with this build, so that they
 // can serve one database. Its argument is a folder for the database and the files. It prints its address, and ends with its input.
 package main
 

@@ -1,5 +1,5 @@
-// Package app is an application that compiles against every release and against the current code. Only format2.go,
-// migration3.go and jobs.go need a later release than the first.
+// Package app is an application that compiles against every release and against the current code. Only actors.go and process.go
+// compile against the first release.
 //
 // Its actors write a line for everything that happens to them, so that tests can compare the lines.
 package app

@@ -62,12 +62,6 @@ func init() {
 		l.Lines = []string{"daily"}
 		return nil
 	})
-
-	configureMore = func(cfg *runtime.Config) {
-		AddFormat2(cfg)
-		cfg.InstallTriggers = true
-	}
-	storeMore = (*writer).storeFormat2
 }
 
 // AddFormat2 adds the types of this file to a configuration.
@@ -106,14 +100,4 @@ func processName() string {
 func countSales(ctx context.Context, tx *sql.Tx, _ struct{}) (n int, err error) {
 	err = tx.QueryRowContext(ctx, "SELECT count(*) FROM sales").Scan(&n)
 	return n, err
-}
-
-func (w *writer) storeFormat2() {
-	must(Fulfil.Ask(w.ctx, w.rt, Orders.Ref("order"), "book"))
-	must(sendMail.Ask(w.ctx, w.rt, Mailers.Ref("mailer"), []string{"ann", "ann", "zoë", "zoë"}, actors.HighPriority()))
-	check(plan.Ask(w.ctx, w.rt, Mailers.Ref("calendar")))
-	w.await("the first step, and a mail to each recipient", func() bool {
-		order, mailer := must(Orders.Ref("order").Snapshot(w.ctx, w.rt)), must(Mailers.Ref("mailer").Snapshot(w.ctx, w.rt))
-		return len(order.Lines) == 1 && len(mailer.Lines) == 2
-	})
 }

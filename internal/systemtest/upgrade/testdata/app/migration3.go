@@ -9,12 +9,6 @@ import (
 )
 
 // What format 2 can store with migration 3: the keys of writes.
-func init() {
-	storeMore = func(w *writer) {
-		w.storeFormat2()
-		must(w.db.Store.(store.RowWriter).WriteRows(w.ctx, Write("first")))
-	}
-}
 
 // Write returns a write whose digest and result show its input. All of them have the same key.
 func Write(input string) store.RowsWrite {

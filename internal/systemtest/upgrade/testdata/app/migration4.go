@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // What format 2 can store with migration 4: the triggers and counters of exact keys.
@@ -19,10 +18,6 @@ var SalesWithID = livequery.New("sales_with_id", countSalesWithID, "sales").Key(
 // CountKeys leaves changes of the ids 3 and 4 in the counters, and no sale.
 const CountKeys = "INSERT INTO sales VALUES (3), (4); DELETE FROM sales"
 
-func init() {
-	configureExactKeys = AddExactKeys
-}
-
 // AddExactKeys adds the live query of this file to a configuration.
 func AddExactKeys(cfg *runtime.Config) {
 	cfg.Types = append(cfg.Types, SalesWithID)
@@ -31,14 +26,4 @@ func AddExactKeys(cfg *runtime.Config) {
 func countSalesWithID(ctx context.Context, tx *sql.Tx, id int) (n int, err error) {
 	err = tx.QueryRowContext(ctx, fmt.Sprint("SELECT count(*) FROM sales WHERE id = ", id)).Scan(&n)
 	return n, err
-}
-
-// Fingerprint implements store.ExactKeys. With a store that lacks these methods, the runtime would install the triggers of 0.5.
-func (s *stalledStore) Fingerprint(t store.Table, key string) string {
-	return s.Store.(store.ExactKeys).Fingerprint(t, key)
-}
-
-// ChangedKeys implements store.ExactKeys.
-func (s *stalledStore) ChangedKeys(ctx context.Context, since map[string]store.KeyChanges) (map[string]store.KeyChanges, error) {
-	return s.Store.(store.ExactKeys).ChangedKeys(ctx, since)
 }

@@ -1,14 +1,15 @@
 package app
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"io"
 	"log/slog"
 	"os"
+	"strings"
 	"time"
 
+	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -24,6 +25,27 @@ const Century = 100 * 365 * 24 * time.Hour
 
 // attempts is how often a message or an effect is tried.
 const attempts = 2
+
+// Values that tests expect to find again.
+var (
+	// Future is when work is due that must go on waiting.
+	Future = time.Date(2200, 1, 2, 3, 4, 5, 678901000, time.UTC)
+	// Trace is that of the callers whose work is traced.
+	Trace = trace.TraceID{0: 0xab, 15: 0xcd}
+	// OddText breaks a database that converts documents.
+	OddText = "<b>&'\"\\ \n\t\u2028 é e\u0301 日本語 🙂 %s ? $1 -- ;"
+	// OddIDs are different actor ids and keys, also those that some collations call equal.
+	OddIDs = []string{"a", "A", "a ", "á", "a\u0301", "🙂", "🙃", `'"\%_/;--`, "NULL", strings.Repeat("ü", 95) + "x"}
+	// Revocations are stored in this order.
+	Revocations = []actors.Revocation{
+		{Principal: "zoë"},
+		{Session: "session"},
+		{Principal: "bob", Actor: actors.Address{Type: "log", ID: "🙂"}},
+	}
+)
+
+// MailboxLimit is that of the process that stores the work.
+const MailboxLimit = 4
 
 // Database is a store that its user closes.
 type Database interface {
@@ -61,72 +83,6 @@ func Config() runtime.Config {
 
 func allow(context.Context, actors.Request) error              { return nil }
 func allowOperator(context.Context, actors.AdminRequest) error { return nil }
-
-// What a file for a later release adds.
-var (
-	configureMore = func(*runtime.Config) {}
-	storeMore     = func(*writer) {}
-
-	configureJobs      = func(*runtime.Config) {}
-	storeJobs          = func(*writer) {}
-	storeUnstartedJobs = func(*writer) {}
-
-	configureKeys      = func(*runtime.Config) {}
-	storeKeys          = func(*writer) {}
-	storeUnhandledKeys = func(*writer) {}
-
-	configureExactKeys = func(*runtime.Config) {}
-)
-
-// running is the runtime of the program.
-var running *runtime.Runtime
-
-// Main is the program. Its arguments are a mode, a dialect and a DSN. It prints "open" once the database is open, and ends when its
-// input does.
-//
-// In the mode "work" it completes the work that it finds. In the mode "store" it stores work and prints "stored". After a line of
-// input it stores the rest, and prints "hanging" in the middle of turns and effects.
-func Main() {
-	ctx := context.Background()
-	db, err := OpenDatabase(ctx, os.Args[2], os.Args[3])
-	check(err)
-	cfg := Config()
-	cfg.Logger = slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
-	configureMore(&cfg)
-	configureJobs(&cfg)
-	configureKeys(&cfg)
-	configureExactKeys(&cfg)
-	input := bufio.NewScanner(os.Stdin)
-	if os.Args[1] == "work" {
-		NextVersion()
-		start(ctx, db, cfg)
-	} else {
-		w := newWriter(ctx, db, cfg)
-		w.storeWork()
-		storeJobs(w)
-		storeKeys(w)
-		fmt.Println("stored")
-		input.Scan()
-		w.hang()
-		storeUnstartedJobs(w)
-		storeUnhandledKeys(w)
-		fmt.Println("hanging")
-	}
-	for input.Scan() {
-	}
-}
-
-func start(ctx context.Context, db store.Store, cfg runtime.Config) *runtime.Runtime {
-	rt, err := runtime.Open(ctx, db, cfg)
-	check(err)
-	running = rt
-	go func() { check(rt.Run(ctx)) }()
-	for !rt.Ready() {
-		time.Sleep(time.Millisecond)
-	}
-	fmt.Println("open")
-	return rt
-}
 
 // check ends the program if there is an error.
 func check(err error) {

@@ -1,4 +1,4 @@
-// Package schedules is a program with one job that repeats. It compiles against release 0.4 and the current code.
+// Package schedules is a program with one job that repeats. It compiles against each release from 0.4 on, and against the current code.
 package schedules
 
 import (
@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -30,10 +31,10 @@ type Build struct {
 
 // Process is a running Build.
 type Process struct {
-	Runtime  *runtime.Runtime
-	Stop     func() error
-	db       database
-	calendar string
+	Runtime *runtime.Runtime
+	Stop    func() error
+	db      database
+	cron    string
 }
 
 type database interface {
@@ -58,8 +59,8 @@ func Start(ctx context.Context, b Build, dialect, dsn string) (*Process, error) 
 		return nil, err
 	}
 	db.Offset(time.Until(b.Now))
-	job, when := actors.Job[json.RawMessage]("report"), actors.Cron(b.Cron, time.UTC)
-	job.Repeat(when, json.RawMessage(b.Input))
+	job := actors.Job[json.RawMessage]("report")
+	job.Repeat(actors.Cron(b.Cron, time.UTC), json.RawMessage(b.Input))
 	rt, err := runtime.Open(ctx, db, runtime.Config{
 		Jobs: []actors.JobExecutor{job.By(b.record)}, Policy: actors.InsecureAllowAll(), Logger: slog.New(slog.DiscardHandler),
 		Poll: 20 * time.Millisecond, PollIdle: 20 * time.Millisecond, Stale: 1000 * time.Hour, // the clock jumps
@@ -70,7 +71,7 @@ func Start(ctx context.Context, b Build, dialect, dsn string) (*Process, error) 
 	running, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
 	go func() { ended <- rt.Run(running) }()
-	p := &Process{Runtime: rt, db: db, calendar: when.Calendar(), Stop: func() error {
+	p := &Process{Runtime: rt, db: db, cron: b.Cron, Stop: func() error {
 		cancel()
 		return errors.Join(<-ended, rt.Close(), db.Close())
 	}}
@@ -105,14 +106,19 @@ func (p *Process) awaitIdle(ctx context.Context, now time.Time) error {
 
 // idle looks for work in the order in which an occurrence becomes a job, so that it misses none.
 func (p *Process) idle(ctx context.Context, now time.Time) (bool, error) {
-	reminders, err := p.db.Reminders(ctx, store.ReminderPage{Limit: 10})
-	if err != nil || !slices.ContainsFunc(reminders, func(r store.Scheduled) bool { return r.Calendar == p.calendar && r.Next.After(now) }) {
+	reminders, err := p.Runtime.Admin().Reminders(ctx, runtime.ReminderSelection{})
+	if err != nil || !slices.ContainsFunc(reminders, func(r runtime.Reminder) bool { return strings.HasSuffix(r.Calendar, p.cron) && r.Next.After(now) }) {
 		return false, err
 	}
 	for _, typ := range []string{runtime.JobScheduleType, "job:report"} {
 		all, err := p.db.Instances(ctx, typ, "", 100)
-		if err != nil || slices.ContainsFunc(all, func(i store.Instance) bool { return i.Pending > 0 || i.Outbox }) {
+		if err != nil {
 			return false, err
+		}
+		for _, i := range all {
+			if i.Pending > 0 || i.Outbox {
+				return false, nil
+			}
 		}
 	}
 	return true, nil

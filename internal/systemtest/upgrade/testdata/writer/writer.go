@@ -1,9 +1,8 @@
-package app
+package writer
 
 import (
 	"context"
 	"fmt"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -14,27 +13,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
-
-// Values that tests expect to find again.
-var (
-	// Future is when work is due that must go on waiting.
-	Future = time.Date(2200, 1, 2, 3, 4, 5, 678901000, time.UTC)
-	// Trace is that of the callers whose work is traced.
-	Trace = trace.TraceID{0: 0xab, 15: 0xcd}
-	// OddText breaks a database that converts documents.
-	OddText = "<b>&'\"\\ \n\t\u2028 é e\u0301 日本語 🙂 %s ? $1 -- ;"
-	// OddIDs are different actor ids and keys, also those that some collations call equal.
-	OddIDs = []string{"a", "A", "a ", "á", "a\u0301", "🙂", "🙃", `'"\%_/;--`, "NULL", strings.Repeat("ü", 95) + "x"}
-	// Revocations are stored in this order.
-	Revocations = []actors.Revocation{
-		{Principal: "zoë"},
-		{Session: "session"},
-		{Principal: "bob", Actor: actors.Address{Type: "log", ID: "🙂"}},
-	}
-)
-
-// MailboxLimit is that of the process that stores the work.
-const MailboxLimit = 4
 
 // writer stores every kind of work. What waits for its time is due in an hour, or in the Future.
 type writer struct {
