@@ -15,8 +15,8 @@ import (
 )
 
 var (
-	cases = flag.String("cases", "0.6/2,0.6/12,today/2,today/40,site/12",
-		"what is edited, and the number of resources: 0.6 and today edit a resource, and site edits today's internal/site")
+	cases = flag.String("cases", "today/2,today/40,site/12",
+		"what is edited, and the number of resources: today edits a resource, and site edits internal/site")
 	edits  = flag.Int("edits", 7, "the number of edits in each case")
 	folder = flag.String("apps", "", "keep the applications in this `folder`, or measure those that are there")
 	quick  = flag.Bool("quick", false, "only show that it runs")
@@ -27,9 +27,7 @@ var targets = []struct {
 	of, to string
 	limit  float64
 }{
-	{"today/2", "0.6/2", 1.0 / 5},
 	{"today/40", "today/2", 1.5},
-	{"site/12", "0.6/12", 2.0 / 3},
 }
 
 func main() {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
-	"github.com/lockstep-go/lockstep/internal/testing/releasetest"
 )
 
 // editStart begins the function that an edit appends to a file.
@@ -26,13 +25,11 @@ var nouns = strings.Fields(`customer invoice  supplier purchase  client quote  v
 // scenario is an application, and the file that is edited in it.
 type scenario struct {
 	name      string // as in the flag -cases
-	commit    string // "" for this checkout
 	resources int
 	file      string
 }
 
 var kinds = map[string]scenario{
-	"0.6":   {commit: releasetest.Release06, file: "invoices.go"},
 	"today": {file: "features/invoices/invoices.go"},
 	"site":  {file: "internal/site/session.go"},
 }
@@ -44,7 +41,7 @@ func parseScenarios(list string) ([]scenario, error) {
 		s, isKnown := kinds[kind]
 		resources, err := strconv.Atoi(number)
 		if !isKnown || err != nil || resources < 2 || resources > len(nouns) {
-			return nil, fmt.Errorf("-cases has %q, and takes 0.6/n, today/n and site/n with n from 2 to %d", name, len(nouns))
+			return nil, fmt.Errorf("-cases has %q, and takes today/n and site/n with n from 2 to %d", name, len(nouns))
 		}
 		s.name, s.resources = name, resources
 		scenarios = append(scenarios, s)
@@ -102,16 +99,11 @@ func (e *editor) close() error {
 }
 
 // generate creates the application, unless its folder exists. It leaves no incomplete one, which the next run would measure.
-func (s scenario) generate(ctx context.Context, folder string) (err error) {
+func (s scenario) generate(ctx context.Context, folder string) error {
 	if _, err := os.Stat(folder); err == nil {
 		return nil
 	}
 	recipe := starter.Recipe{Name: "edits"}
-	if s.commit != "" {
-		if recipe.Checkout, err = releasetest.Folder(s.commit); err != nil {
-			return err
-		}
-	}
 	for i, noun := range nouns[:s.resources] {
 		plural := noun + "s"
 		if i%2 == 0 {

@@ -39,7 +39,7 @@ func (l *load) String() string {
 // run starts the application on a new database, opens the pages, and prints a line of figures.
 func (l *load) run(ctx context.Context, program, scratch string) (err error) {
 	l.began = time.Now()
-	teams := newTeams(l.size, l.kind == "postgres")
+	teams := newTeams(l.size)
 	if err := l.chooseOpen(teams); err != nil {
 		return err
 	}
@@ -112,9 +112,6 @@ func (l *load) chooseOpen(teams []*team) error {
 		if t.isOpen {
 			l.open = append(l.open, t)
 		}
-	}
-	if len(l.open) == 0 {
-		return errors.New("no team is in the slice: lower -slice")
 	}
 	var files syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &files); err != nil {

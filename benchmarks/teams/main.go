@@ -28,7 +28,7 @@ var (
 	processes = flag.Int("processes", 1, "the number of the application's processes; the pages of each team take them in turn")
 	duration  = flag.Duration("time", time.Minute, "how long the writes are measured")
 	idleTime  = flag.Duration("idle", time.Minute, "how long the open pages are measured before the writes; 0 leaves that out")
-	slice     = flag.Int("slice", 1, "write for all teams, but open pages and count writes only for those in every `n`th of 256 buckets")
+	slice     = flag.Int("slice", 1, "write for all teams, but open pages and count writes only for every `n`th")
 	dumpAge   = flag.Duration("dump", 0, "on PostgreSQL, measure during a pg_dump that has as many writes behind its snapshot as this time brings")
 	profiles  = flag.String("cpuprofile", "", "a `folder` for profiles of the first process: the CPU while it is idle and during the writes, and the heap")
 	folders   = flag.String("app", "", "keep the application in this `folder`, or measure the one that is there; several with commas take turns")
@@ -85,8 +85,8 @@ func run(ctx context.Context) (err error) {
 }
 
 func chosenLoads() (loads []*load, err error) {
-	if *slice < 1 || *slice > buckets {
-		return nil, fmt.Errorf("-slice is %d, and takes 1 to %d", *slice, buckets)
+	if *slice < 1 {
+		return nil, fmt.Errorf("-slice is %d, and takes a positive number", *slice)
 	}
 	if *processes < 1 {
 		return nil, fmt.Errorf("-processes is %d, and must be positive", *processes)

@@ -3,9 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -14,9 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
 )
 
-// probe is added to the application, whose metrics do not count the reads of live queries. It lacks the names of its package and of the
-// application's type.
-const probe = `package %s
+// probe is added to the application, whose metrics do not count the reads of live queries.
+const probe = `package site
 
 import (
 	"encoding/json"
@@ -24,7 +21,7 @@ import (
 	"os"
 )
 
-func (a *%s) serveProbe() {
+func (a *App) serveProbe() {
 	http.ListenAndServe(os.Getenv("PROBE_ADDR"), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		json.NewEncoder(w).Encode(map[string]any{"Cookie": a.config.cookieName("session"), "Queries": a.rt.LiveQueries()})
 	}))
@@ -33,11 +30,7 @@ func (a *%s) serveProbe() {
 
 // probeFiles returns the files with which the application in a folder is built.
 func probeFiles(folder string) (map[string]string, error) {
-	const anchor = "handler, err := a.routes()"
-	server, pkg, appType := "internal/site", "site", "App"
-	if _, err := os.Stat(filepath.Join(folder, server)); errors.Is(err, fs.ErrNotExist) {
-		server, pkg, appType = ".", "main", "app" // as in release 0.6
-	}
+	const server, anchor = "internal/site", "handler, err := a.routes()"
 	main, err := os.ReadFile(filepath.Join(folder, server, "main.go"))
 	if err != nil {
 		return nil, err
@@ -48,7 +41,7 @@ func probeFiles(folder string) (map[string]string, error) {
 	}
 	files := map[string]string{
 		path.Join(server, "main.go"):        before + "go a.serveProbe(); " + anchor + after,
-		path.Join(server, "bench_probe.go"): fmt.Sprintf(probe, pkg, appType),
+		path.Join(server, "bench_probe.go"): probe,
 	}
 	if *profiles != "" {
 		files["bench_profiler.go"] = starter.Profiler

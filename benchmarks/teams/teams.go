@@ -21,7 +21,6 @@ const (
 	rowsPerTeam     = 200
 	projectsPerTeam = 5
 	pagesPerTeam    = 3
-	buckets         = 256
 
 	// firstSerial makes the ids of rows as long as those of the starter.
 	firstSerial = 10_000_000_000_000
@@ -47,12 +46,12 @@ func (t *team) rowID(number int) string {
 }
 
 // newTeams returns the same teams in each run. Their ids have the form of the starter's.
-func newTeams(count int, isPostgres bool) []*team {
+func newTeams(count int) []*team {
 	teams := make([]*team, count)
 	for i := range teams {
 		hash := sha256.Sum256(fmt.Append(nil, "team ", i))
 		t := &team{id: strings.ToLower(base32.StdEncoding.EncodeToString(hash[:])[:12]), rows: 1}
-		if t.isOpen = bucketOf(t.id, isPostgres)%*slice == 0; t.isOpen {
+		if t.isOpen = i%*slice == 0; t.isOpen {
 			t.rows = rowsPerTeam
 			for range pagesPerTeam {
 				t.sessions = append(t.sessions, rand.Text())
@@ -62,19 +61,6 @@ func newTeams(count int, isPostgres bool) []*team {
 	}
 	slices.SortFunc(teams, func(a, b *team) int { return strings.Compare(a.id, b.id) }) // indexes fill faster in order
 	return teams
-}
-
-// bucketOf returns the counter in which the triggers of release 0.5 count a key. A slice has whole buckets, so that each of its teams
-// keeps all the neighbors whose results those triggers make the application read.
-func bucketOf(key string, isPostgres bool) int {
-	if isPostgres {
-		return int(sha256.Sum256([]byte(key))[0])
-	}
-	hash := 0
-	for _, r := range key {
-		hash = (hash*1021 + int(r)) % 65521
-	}
-	return hash % buckets
 }
 
 // fill inserts the teams with their members and rows, after the application has created its tables.

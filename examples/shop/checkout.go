@@ -80,7 +80,7 @@ func (c *Cart) CheckOut(t *actors.Turn[Cart], in Checkout) (string, error) {
 	case !basket.Ready:
 		return "", actors.Reject("not_held", "Some products in your cart are not reserved. Please check your cart.")
 	}
-	if err := checkStoredCheckout(in); err != nil {
+	if err := actors.Validate(in); err != nil { // an earlier release may have stored the message unchecked
 		return "", err
 	}
 	order := PlaceOrder{Cart: t.ID(), Total: basket.Total, To: in.trimmed()}

@@ -1,10 +1,7 @@
 package main
 
 import (
-	"encoding/json"
 	"os/exec"
-	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -13,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
-// The scripts in this file use only documented markup, so that they work with the client of each release.
+// The scripts in this file use only documented markup, so that they work with the client of the last release too.
 const (
 	// countLoads counts how often a tab has loaded a page.
 	countLoads = `sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1`
@@ -44,10 +41,6 @@ const (
 	}`
 )
 
-// rollingReleases are those whose pages stay open during a deploy, and to which a deploy can be rolled back.
-var rollingReleases = releasetest.Sample(
-	releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06)
-
 // oldPage is a tab with a page that a release has rendered.
 type oldPage struct {
 	*chromiumtest.Page
@@ -55,35 +48,14 @@ type oldPage struct {
 	name string
 }
 
-// openOldPage opens a page in a window with an empty cache. Modules that the client of a release loads on demand therefore
-// come from the server that runs at that time.
-func openOldPage(g *guest, b *chromiumtest.Browser, release, name, path, script string) oldPage {
+// openOldPage opens a page in a window with an empty cache.
+func openOldPage(g *guest, b *chromiumtest.Browser, name, path, script string) oldPage {
 	g.t.Helper()
 	p := oldPage{g.window(b), g.t, name}
 	p.BeforeEveryPage(countLoads + ";" + shortBackoff + ";" + script)
 	p.Goto(g.shop + path)
 	p.WaitFor(allLive)
-	if slices.Contains(clientModules(g.t, release), "extras.js") { // such a client requests it at its start
-		p.WaitFor(hasLoaded("extras.js"))
-	}
 	return p
-}
-
-// clientModules returns the names of the scripts that the client of a release consists of.
-func clientModules(t testing.TB, release string) []string {
-	t.Helper()
-	modules, err := filepath.Glob(filepath.Join(releasetest.Tree(t, release), "static", "dist", "*.js"))
-	if err != nil || len(modules) == 0 {
-		t.Fatalf("release %s has the modules %v: %v", release, modules, err)
-	}
-	for i := range modules {
-		modules[i] = filepath.Base(modules[i])
-	}
-	return modules
-}
-
-func hasLoaded(module string) string {
-	return `performance.getEntriesByType("resource").some(r => r.name.endsWith("/` + module + `"))`
 }
 
 // wantCurrent waits until the page is live and current. It must not have reloaded itself more than once.
@@ -95,48 +67,26 @@ func (p oldPage) wantCurrent() {
 	}
 }
 
-// wantModulesToLink imports each module that the client of a release can load on demand. The import fails if the server
-// lacks the module, or if the module needs an export that the page's client lacks. A page that has reloaded needs none of them.
-func (p oldPage) wantModulesToLink(release string) {
-	p.t.Helper()
-	names, err := json.Marshal(clientModules(p.t, release))
-	if err != nil {
-		p.t.Fatal(err)
-	}
-	var failures string
-	p.Eval(`sessionStorage.loads > 1 ? "" : Promise.all(`+string(names)+`.map(name =>
-		import(new URL(name, document.querySelector("script[src$='/lockstep.js']").src)).then(() => "", e => name + ": " + e + "\n")
-	)).then(all => all.join(""))`, &failures)
-	if failures != "" {
-		p.t.Errorf("the old client cannot load modules of the new server:\n%s", failures)
-	}
-}
-
 // Each page may follow the deploy or reload itself once, so this test stays valid when the protocol, the client or the tokens
-// change. The pages differ in which modules the old client has to load from the new server.
+// change.
 func TestU6_OpenPagesFollowADeployOrReloadOnce(t *testing.T) {
 	t.Parallel()
-	for _, release := range rollingReleases {
-		t.Run(release+"/tokens stay valid", func(t *testing.T) { deployWithOpenPages(t, release, false) })
-		t.Run(release+"/tokens are refused", func(t *testing.T) { deployWithOpenPages(t, release, true) })
-	}
+	t.Run("tokens stay valid", func(t *testing.T) { deployWithOpenPages(t, false) })
+	t.Run("tokens are refused", func(t *testing.T) { deployWithOpenPages(t, true) })
 }
 
-// deployWithOpenPages replaces the shop of a release by that of the working tree while pages are open.
-func deployWithOpenPages(t *testing.T, release string, refusesTokens bool) {
+// deployWithOpenPages replaces the shop of the last release by that of the working tree while pages are open.
+func deployWithOpenPages(t *testing.T, refusesTokens bool) {
 	const product = "/product/morning-mug"
 	b := chromiumtest.Open(t)
-	old := startRelease(t, release)
+	old := startRelease(t, releasetest.Last)
 	ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
-	form := openOldPage(ada, b, release, "with a form", product, "")
-	list := openOldPage(ada, b, release, "with a list", "/cart", "")
-	polling := openOldPage(ada, b, release, "that polls", product, blockSockets)
-	blocked := openOldPage(ada, b, release, "that begins to poll", product, "")
-	outdated := openOldPage(ada, b, release, "with a retired protocol", product, "")
+	form := openOldPage(ada, b, "with a form", product, "")
+	list := openOldPage(ada, b, "with a list", "/cart", "")
+	polling := openOldPage(ada, b, "that polls", product, blockSockets)
+	blocked := openOldPage(ada, b, "that begins to poll", product, "")
+	outdated := openOldPage(ada, b, "with a retired protocol", product, "")
 	pages := []oldPage{form, list, polling, blocked, outdated}
-	if form.Bool(hasLoaded("forms.js")) || list.Bool(hasLoaded("list.js")) || blocked.Bool(hasLoaded("poll.js")) {
-		t.Fatal("a module was loaded before the deploy, so the test would not load it from the new server")
-	}
 	blocked.Eval(blockSockets+"; true", nil)
 	outdated.Eval(retireProtocol+"; true", nil)
 
@@ -177,7 +127,6 @@ func deployWithOpenPages(t *testing.T, release string, refusesTokens bool) {
 		p.WaitText(".count span", "2")
 		p.wantCurrent()
 	}
-	form.wantModulesToLink(release)
 	for _, p := range pages {
 		for _, r := range p.Reports() {
 			if r.Kind == chromiumtest.Exception {
@@ -202,37 +151,32 @@ func (s *releasedShop) rollBack(t *testing.T) {
 	s.waitUntilReady(t)
 }
 
-// The user first touches the form after the rollback, so the client must not need a file that the release lacks. Release
-// 88dba65 answers a refused submit with a whole page, and has no validation while the user types.
+// The user first touches the form after the rollback, so the client must not need a file that the release lacks.
 func TestU6_WrongFieldIsNamedAfterARollback(t *testing.T) {
 	t.Parallel()
-	for _, release := range rollingReleases {
-		t.Run(release, func(t *testing.T) {
-			b := chromiumtest.Open(t)
-			old := startRelease(t, release)
-			ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
-			old.kill()
-			shop := &killable{old.testShop, &processtest.Server{Addr: strings.TrimPrefix(old.URL, "http://")}, t}
-			t.Cleanup(shop.Kill)
-			shop.start()
-			p := ada.window(b)
-			p.BeforeEveryPage(countLoads + ";" + shortBackoff + `; addEventListener("lockstep:refused", () => window.isRefused = true, true)`)
-			p.Goto(shop.URL + "/checkout")
-			p.WaitFor(allLive)
+	b := chromiumtest.Open(t)
+	old := startRelease(t, releasetest.Last)
+	ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
+	old.kill()
+	shop := &killable{old.testShop, &processtest.Server{Addr: strings.TrimPrefix(old.URL, "http://")}, t}
+	t.Cleanup(shop.Kill)
+	shop.start()
+	p := ada.window(b)
+	p.BeforeEveryPage(countLoads + ";" + shortBackoff + `; addEventListener("lockstep:refused", () => window.isRefused = true, true)`)
+	p.Goto(shop.URL + "/checkout")
+	p.WaitFor(allLive)
 
-			shop.Kill()
-			old.rollBack(t)
-			for _, field := range []string{"#name", "#street", "#postcode", "#city"} {
-				p.Type(field, "Ada")
-			}
-			p.Type("#email", "ada at home")
-			p.Click("button.pay")
-			p.WaitFor(`window.isRefused === true`)
-			shows(p, "form.fields", "Enter an e-mail address like ada@example.org.")
-			p.WaitFor(`[...document.querySelectorAll("[aria-invalid=true]")].map(field => field.name).join() === "email"`)
-			if got := p.String(`[city.value, email.value, sessionStorage.loads].join()`); got != "Ada,ada at home,1" {
-				t.Errorf("two entries and the number of loads are %q", got)
-			}
-		})
+	shop.Kill()
+	old.rollBack(t)
+	for _, field := range []string{"#name", "#street", "#postcode", "#city"} {
+		p.Type(field, "Ada")
+	}
+	p.Type("#email", "ada at home")
+	p.Click("button.pay")
+	p.WaitFor(`window.isRefused === true`)
+	shows(p, "form.fields", "Enter an e-mail address like ada@example.org.")
+	p.WaitFor(`[...document.querySelectorAll("[aria-invalid=true]")].map(field => field.name).join() === "email"`)
+	if got := p.String(`[city.value, email.value, sessionStorage.loads].join()`); got != "Ada,ada at home,1" {
+		t.Errorf("two entries and the number of loads are %q", got)
 	}
 }

@@ -101,8 +101,8 @@ func TestStoredCheckoutWithWrongFieldsIsRejected(t *testing.T) {
 		}
 		_, err = a.AskCall(t.Context(), actors.Call{Type: Carts.Name(), ID: "alice", Operation: CheckOut.Name(), Arguments: arguments})
 		rejected, ok := errors.AsType[*actors.Rejected](err)
-		if !ok || rejected.Code != "address" || string(rejected.Details) != `[{"field":"city","text":"Enter a city."}]` {
-			t.Errorf("error = %v, want the code address and the city in the details", err)
+		if !ok || len(rejected.Problems()) != 1 || rejected.Problems()[0].Field != "city" {
+			t.Errorf("error = %v, want a rejection of the field city", err)
 		}
 		if stateOf(a, Carts, "alice").Paying != "" {
 			t.Error("the cart is being paid although the form was rejected")

@@ -11,7 +11,6 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
@@ -229,18 +228,4 @@ func adoptOrder(ctx context.Context, db *sql.DB, rt *runtime.Runtime, id string)
 	}
 	_, err := Adopt.Tell(actors.AsServer(ctx), rt, Orders.Ref(id), actors.None{}, actors.IdempotencyKey(Adopt.Name()))
 	return err
-}
-
-// checkStoredCheckout rejects a checkout with wrong fields. Earlier releases store the message without calling Validate, and read the
-// fields from the details of the rejection.
-func checkStoredCheckout(in Checkout) error {
-	rejected, ok := errors.AsType[*actors.Rejected](actors.Validate(in))
-	if !ok {
-		return nil
-	}
-	var details []map[string]string
-	for _, p := range rejected.Problems() {
-		details = append(details, map[string]string{"field": p.Field, "text": p.Message})
-	}
-	return actors.RejectWith(wrongAddress, rejected.Message, details)
 }

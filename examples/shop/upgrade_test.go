@@ -114,7 +114,9 @@ func (s *testShop) admin(t *testing.T, args ...string) string {
 
 func TestU7_ShopContinuesOnTheDatabaseOfEachRelease(t *testing.T) {
 	t.Parallel()
-	for _, release := range append([]string{releasetest.Release01}, rollingReleases...) {
+	later := releasetest.Sample(
+		releasetest.Release02, releasetest.Release03, releasetest.Release04, releasetest.Release05, releasetest.Release06, releasetest.Release07)
+	for _, release := range append([]string{releasetest.Release01}, later...) {
 		t.Run(release, func(t *testing.T) {
 			old := startRelease(t, release)
 			v := useRelease(t, old)
