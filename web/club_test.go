@@ -103,7 +103,7 @@ func (s *clubSite) hidden(page string, h header) string {
 	return hiddenOf(parsed(s.t, body(get(s.t, s, page, h))))
 }
 
-func hiddenOf(page document) string {
+func hiddenOf(page htmlPage) string {
 	hidden := url.Values{}
 	for _, name := range []string{"_ls_form", "_ls_key", "_ls_shown"} {
 		hidden[name] = page.values("[name="+name+"]", "value")
@@ -111,20 +111,20 @@ func hiddenOf(page document) string {
 	return hidden.Encode() + "&"
 }
 
-// document is a page as a browser parses it.
-type document struct{ *html.Node }
+// htmlPage is a page as a browser parses it.
+type htmlPage struct{ *html.Node }
 
-func parsed(t *testing.T, text string) document {
+func parsed(t *testing.T, text string) htmlPage {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return document{root}
+	return htmlPage{root}
 }
 
 // values returns an attribute of the elements that match a selector, or their text if the name is "".
-func (d document) values(selector, name string) (all []string) {
+func (d htmlPage) values(selector, name string) (all []string) {
 	for _, n := range cascadia.QueryAll(d.Node, cascadia.MustCompile(selector)) {
 		value := ""
 		for _, a := range n.Attr {
@@ -143,7 +143,7 @@ func (d document) values(selector, name string) (all []string) {
 }
 
 // expect fails the test unless the elements that match a selector have these values.
-func (d document) expect(t *testing.T, selector, name string, want ...string) {
+func (d htmlPage) expect(t *testing.T, selector, name string, want ...string) {
 	t.Helper()
 	if got := d.values(selector, name); !slices.Equal(got, want) {
 		t.Errorf("%s %s: %q, want %q", selector, name, got, want)

@@ -815,7 +815,7 @@ func messageDetail(v view, d actorData, m *runtime.Message) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = document("Arguments", m.Arguments).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = showDocument("Arguments", m.Arguments).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -935,7 +935,7 @@ func messageDetail(v view, d actorData, m *runtime.Message) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = document("Result", m.Result).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = showDocument("Result", m.Result).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1396,7 +1396,7 @@ func actorState(v view, p actorParams, d actorData) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = document("State", d.State.State).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = showDocument("State", d.State.State).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -231,7 +231,7 @@ func auditPage(v view, p auditParams, d auditData) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = document("Arguments", e.Arguments).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = showDocument("Arguments", e.Arguments).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -21,8 +21,8 @@ const (
 // documentKey matches a key in an indented document after it was escaped.
 var documentKey = regexp.MustCompile(`(?m)^ +&#34;(?:[^\\\n]|\\.)*?&#34;:`)
 
-// document shows JSON, unless it is empty. It never decodes it, so numbers stay exact (O14).
-func document(label string, doc json.RawMessage) templ.Component {
+// showDocument shows JSON, unless it is empty. It never decodes it, so numbers stay exact (O14).
+func showDocument(label string, doc json.RawMessage) templ.Component {
 	if len(doc) == 0 || string(doc) == "{}" {
 		return templ.NopComponent
 	}

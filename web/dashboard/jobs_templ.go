@@ -976,7 +976,7 @@ func jobDetail(j runtime.ListedJob) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = document("Input", j.Input).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = showDocument("Input", j.Input).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -672,7 +672,7 @@ func letterPage(v view, id string, l runtime.DeadLetter) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = document("Arguments", l.Arguments).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = showDocument("Arguments", l.Arguments).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

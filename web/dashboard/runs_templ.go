@@ -475,7 +475,7 @@ func runPage(v view, k actorKey, d runData) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = document("Result", d.Result).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = showDocument("Result", d.Result).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -21,7 +21,7 @@ func TestDeepDocumentIsCutBeforeItIsIndented(t *testing.T) {
 	var before, after goruntime.MemStats
 	w := httptest.NewRecorder()
 	goruntime.ReadMemStats(&before)
-	failOn(t, document("State", doc).Render(t.Context(), &page))
+	failOn(t, showDocument("State", doc).Render(t.Context(), &page))
 	failOn(t, writeJSON(w, doc))
 	goruntime.ReadMemStats(&after)
 	if allocated := after.TotalAlloc - before.TotalAlloc; allocated > 50<<20 {

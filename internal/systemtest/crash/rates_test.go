@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 // startRecorder is a store that writes the effects that it claims from a queue to the history.
@@ -58,7 +58,7 @@ func (in *inventory) checkRates(all []record) {
 
 // checkRate checks each window w from the beginning of one claim to the end of another. At most Burst + Rate·w/Per effects may have claims that
 // lie completely in it. It reports only the first window with more.
-func (in *inventory) checkRate(what string, limit actors.Limit, starts []record) {
+func (in *inventory) checkRate(what string, limit untyped.Limit, starts []record) {
 	slices.SortFunc(starts, func(a, b record) int { return cmp.Compare(a.Until, b.Until) })
 	for _, first := range starts {
 		n := 0
