@@ -42,7 +42,7 @@ var others = []suite{
 	{name: "starter", content: "the command lockstep, and the applications that it creates", waiting: 0, patterns: []string{
 		"./cmd/...",
 	}},
-	{name: "releases", content: "the data and the programs of earlier releases, and several processes", waiting: 1, patterns: []string{
+	{name: "releases", content: "the data of each release, deploys from the last one, and several processes", waiting: 1, patterns: []string{
 		"./internal/systemtest/upgrade", "./internal/systemtest/fleet",
 	}},
 	{name: "examples", content: "the examples, and the programs of the manual", waiting: 2, patterns: []string{
@@ -176,7 +176,8 @@ func describeLeftOut(tested []pkg, isPart bool) string {
 		}
 	}
 	if !isPart {
-		fmt.Fprintf(&targets, "  make %-14s %s\n", "verify", "formatting, linters, generated files, the manual's links and the compatibility with releases")
+		fmt.Fprintf(&targets, "  make %-14s %s\n", "verify", "formatting, linters, generated files and the manual's links")
+		fmt.Fprintf(&targets, "  make %-14s %s\n", "compat", "the programs of the last release with this code")
 	}
 	if targets.Len() == 0 {
 		return ""

@@ -18,7 +18,14 @@ const teamsRevision = 11
 const oldestTeamsRevision = 10
 
 // teamsRepairs only grows at its end, as repairs does.
-var teamsRepairs = make([]Repair, 3)
+var teamsRepairs = append(make([]Repair, 3),
+	Repair{
+		Text: "IsMember and EnterTeam now admit the roles in memberRoles. If you have added a role to teamRoles in team.go, delete that list,\n" +
+			"and give memberRoles a line such as addRole(\"clerk\"), for that role. Without it, its users lose their rights.\n" +
+			"If the table earlier_team_roles has a role that your code lacks, the server does not start, and names that line.",
+		Files: []string{site + "team.go", site + "team_list.go", site + "team_roles.go"},
+	},
+)
 
 // hasFilesOfTeams reports whether an application has files that it has together only if it has got them from Lockstep.
 func hasFilesOfTeams(application fs.FS) bool {
