@@ -47,7 +47,7 @@ const (
 	%s
 
 2. For each resource in internal/site, follow "Move a resource into a folder" in docs/reference/update.md of that commit:
-   ` + manualOf07 + `docs/reference/update.md#move-a-resource-into-a-folder
+   ` + manualOf07 + `docs/reference/update.md
    If other code of yours imports your internal/table, let it use ` + lockstepModule + `/table.
 
 3. Delete the aliases. Then run "make test", and commit:
