@@ -178,7 +178,7 @@ func (o *office) start(s files.Store) *officeProcess {
 	return p
 }
 
-func (*office) Gauge(string, int)                       {}
+func (*office) Gauge(string, int)                          {}
 func (*office) Count(string, string, int)                  {}
 func (*office) Render(string, string, time.Duration, bool) {}
 
