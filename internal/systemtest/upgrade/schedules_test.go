@@ -125,7 +125,7 @@ func TestJ5_OccurrencesRunOnceAcrossUpgradesAndRollbacks(t *testing.T) {
 				lastRuns = append(lastRuns, s.LastRun.Format("15:04 ")+s.Outcome)
 			}
 		}
-		equal(t, "last runs", lastRuns, []string{"03:00 finished", "02:00 finished"})
+		equal(t, "last runs", lastRuns, []string{"03:00 finished", "03:00 finished"}) // that job also covers the ended schedule
 		d.send(old, d.at("03:10").Format(time.RFC3339))
 		check(t, current.Reach(t.Context(), d.now))
 		old.await(t, "done")
