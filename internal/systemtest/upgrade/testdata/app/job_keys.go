@@ -12,7 +12,7 @@ var (
 	// KeyJob has workers of its own.
 	KeyJob = actors.Job[Step]("with_key")
 
-	emitKeyJob = actors.Command(Logs, "emit_key_job", func(_ *Log, t *actors.Turn[Log], s Step) error {
+	EmitKeyJob = actors.Command(Logs, "emit_key_job", func(_ *Log, t *actors.Turn[Log], s Step) error {
 		KeyJob.Emit(t, s, KeyOf(s))
 		return nil
 	})

@@ -31,7 +31,7 @@ var (
 		a.List = append(a.List, in)
 		return nil
 	})
-	emitJob = actors.Command(Logs, "emit_job", func(_ *Log, t *actors.Turn[Log], e emitting) error {
+	EmitJob = actors.Command(Logs, "emit_job", func(_ *Log, t *actors.Turn[Log], e Emitting) error {
 		PlainJob.Emit(t, Step{Text: e.Text}, e.options()...)
 		return nil
 	})
@@ -49,14 +49,14 @@ type Attempt struct {
 	Process string `json:"process"` // with the number of the attempt and the trace: see describe
 }
 
-// emitting makes an actor emit a job.
-type emitting struct {
+// Emitting makes an actor emit a job.
+type Emitting struct {
 	Text  string
 	Keyed bool
 	Delay time.Duration
 }
 
-func (e emitting) options() []actors.CallOption {
+func (e Emitting) options() []actors.CallOption {
 	options := []actors.CallOption{actors.Available(actors.In(e.Delay))}
 	if e.Keyed {
 		options = append(options, actors.IdempotencyKey(e.Text))

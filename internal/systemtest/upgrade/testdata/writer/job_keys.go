@@ -41,7 +41,7 @@ func (w *writer) storeKeys() {
 		w.replace(Step{Text: text}, hour)
 	}
 	check(KeyJob.Cancel(w.ctx, w.rt, "key cancelled"))
-	check(emitKeyJob.Ask(w.ctx, w.rt, Logs.Ref("emitter"), Step{Text: "key emitted"}))
+	check(EmitKeyJob.Ask(w.ctx, w.rt, Logs.Ref("emitter"), Step{Text: "key emitted"}))
 	w.await("the calls of keys", func() bool {
 		keys := must(w.rt.Admin().ListActors(w.ctx, runtime.ActorSelection{Type: w.job(KeyJob).Type})).Actors
 		for _, key := range keys {

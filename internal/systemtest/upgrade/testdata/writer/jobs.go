@@ -96,10 +96,10 @@ func (w *writer) storeDelayedJobs() {
 
 // storeEmittedJobs leaves jobs that only the turns of actors have stored.
 func (w *writer) storeEmittedJobs() {
-	for _, e := range []emitting{{Text: "emitted"}, {Text: "emitted with a delay", Delay: time.Hour}, {Text: "keyed, emitted", Keyed: true}} {
-		check(emitJob.Ask(w.ctx, w.rt, Logs.Ref("emitter"), e))
+	for _, e := range []Emitting{{Text: "emitted"}, {Text: "emitted with a delay", Delay: time.Hour}, {Text: "keyed, emitted", Keyed: true}} {
+		check(EmitJob.Ask(w.ctx, w.rt, Logs.Ref("emitter"), e))
 	}
-	check(emitJob.Ask(w.ctx, w.rt, Logs.Ref("gone"), emitting{Text: "emitted by an actor that is gone"}))
+	check(EmitJob.Ask(w.ctx, w.rt, Logs.Ref("gone"), Emitting{Text: "emitted by an actor that is gone"}))
 	must(Logs.Ref("gone").Destroy(w.ctx, w.rt))
 }
 
