@@ -167,7 +167,8 @@ func TestU2_ImportsOf07Continue(t *testing.T) {
 		awaitImport(t, db, "done.csv", "undone")
 
 		form("asking.csv").Fill("encoding", "Windows-1252").Press("#import-check")
-		form("utf16.csv").Press("#import-again")
+		form("answered.csv").Fill("last", "2").Press("#import-again") // reads the stored file again, with the stored answer
+		equal(t, "the encoding that 0.7 has detected", form("utf16.csv").Values().Get("encoding"), "UTF-16")
 		for _, name := range []string{"asking.csv", "answered.csv", "utf16.csv"} {
 			awaitImport(t, db, name, "checked")
 			form(name).Press("#import-confirm")
