@@ -222,7 +222,7 @@ func (w *fieldWriter) nextContent(t tag, f field, kind string) content {
 	switch {
 	case c.position < len(entries):
 		c.text, c.isEntry = entries[c.position], true
-	case len(entries) > 0 && f.sent.wasRead(positionMark(f.name, c.position)): // the application's script has removed a field
+	case len(entries) > 0 && f.sent.wasRead(f.name, positionMark(f.name, c.position)): // the application's script has removed a field
 		c.isEntry = true
 	default:
 		c.text, c.isKept = c.initial, f.value == nil
@@ -281,7 +281,7 @@ func (w *fieldWriter) isChecked(t tag, f field, kind string) (checked, ok bool) 
 	switch v := reflect.Indirect(reflect.ValueOf(f.value)); {
 	case isSent && f.sent.has(f.name, own):
 		return true, true
-	case kind == "radio" && isSent, kind == "checkbox" && f.sent.wasRead(boxMark(f.name, own)):
+	case kind == "radio" && isSent, kind == "checkbox" && f.sent.wasRead(f.name, boxMark(f.name, own)):
 		return false, true
 	case kind == "checkbox" && f.sent != nil && f.isOvertaken && !w.disabled.includes(w.text, t): // a group is one field
 		return false, true
@@ -324,7 +324,7 @@ func (w *fieldWriter) hasOption(start tag, value string) bool {
 // chooseOptions is chooseOption for a select with several choices.
 func (w *fieldWriter) chooseOptions(f field) func(string) bool {
 	switch {
-	case len(f.sent.valuesOf(f.name)) > 0, f.sent.wasRead(boxMark(f.name, "")):
+	case len(f.sent.valuesOf(f.name)) > 0, f.sent.wasRead(f.name, boxMark(f.name, "")):
 		return func(option string) bool { return f.sent.has(f.name, option) }
 	case f.value == nil:
 		return nil

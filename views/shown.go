@@ -242,7 +242,7 @@ func (f frame) sent() *sentForm {
 
 func newSentForm(o *formOutcome) *sentForm {
 	s := &sentForm{formOutcome: o, names: form.NamesOf(o.Values), arrived: map[form.Mark]bool{}, entries: map[[2]string]bool{}}
-	s.shown = form.ParseShown(o.Shown) // a form without Field and Rows has no record
+	s.shown = form.ParseShown(o.Shown)
 	s.offsets = s.shown.Offsets()
 	refusedFile := fileMark(o.UnreadAfter)
 	for mark := range s.shown.Fields.All() {
@@ -275,7 +275,18 @@ func (s *sentForm) has(name, value string) bool { return s.entries[[2]string{nam
 
 // wasRead reports whether the form had a field and the server has read its place in the request. The field is then empty if it has no
 // value. The receiver may be nil.
-func (s *sentForm) wasRead(mark form.Mark) bool { return s != nil && s.arrived[mark] }
+func (s *sentForm) wasRead(name string, mark form.Mark) bool {
+	switch {
+	case s == nil:
+		return false
+	case s.hasRecord():
+		return s.arrived[mark]
+	}
+	return s.UnreadAfter == "" && !s.isInAddedRow(name)
+}
+
+// hasRecord reports whether the request says which fields the form had. A form element that is written by hand, without Form, does not.
+func (s *sentForm) hasRecord() bool { return s.Shown != "" }
 
 func (s *sentForm) isInAddedRow(name string) bool {
 	return s.addedRow != "" && strings.HasPrefix(name, s.addedRow)

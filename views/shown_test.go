@@ -122,6 +122,21 @@ func TestS38_UnreadFieldsShowTheirValuesAndTheUserIsTold(t *testing.T) {
 	}
 }
 
+// A form element that is written by hand sends no record.
+func TestS38_FormWithoutARecordKeepsItsEntries(t *testing.T) {
+	content := func(ctx context.Context, put func(...any)) {
+		put(`<input type="file" name="photo">`)
+		details(ctx, put)
+	}
+	r := shop(t, viewserver.Page{}, content).with(form.FieldShown)
+	emptied := r.with("days").with("public").with("tags").with("lines.1.name")
+	wantRequest(t, "with a new row", shop(t, emptied.press("add:lines"), content), "lines.0.name=milk lines.2.name= photo= remark=hello size=b")
+	if text := renderForm(t, Shop, emptied.with("lines.0.name").press(""), content); strings.Contains(text, "milk") {
+		t.Errorf("the removed rows are back: %s", text)
+	}
+	wantRequest(t, "after a file was too large", shop(t, r.cutAt("photo"), content).with("photo"), allDetails)
+}
+
 // goods shows the rows of a list, each with the fields that fields writes and with an input for the quantity.
 func goods[T any](items []T, fields func(row views.Row, item T) string) template {
 	return func(ctx context.Context, put func(...any)) {
