@@ -53,7 +53,7 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	if len(c.Arguments) > rt.cfg.PayloadBytes {
 		return nil, &actors.TooLarge{What: "arguments", Bytes: len(c.Arguments), Limit: rt.cfg.PayloadBytes}
 	}
-	if !c.IsJob() && !actor.InAction(ctx) && (operation.ReadOnly || c.Submit == nil) {
+	if !c.IsJob() && !actor.InAction(ctx) && (operation.ReadOnly || c.Submit() == nil) {
 		if err := rt.allowed(ctx, operation.ReadOnly, actors.Request{Type: c.Type, ID: c.ID, Operation: c.Operation, Input: c.Input}); err != nil {
 			return nil, err
 		}
@@ -98,7 +98,7 @@ func enqueueError(e *store.Enqueue) error {
 // AskCall implements actors.Client. It stores the message and waits for its result. If the message can run at once, the flush that stores
 // it also claims it, and its turn starts in this process (turns.Claimer.StartClaimed).
 func (rt engine) AskCall(ctx context.Context, c actors.Call) (result json.RawMessage, err error) {
-	c.Submit.Report(untyped.NotStored)
+	c.Submit().Report(untyped.NotStored)
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (rt engine) AskCall(ctx context.Context, c actors.Call) (result json.RawMes
 	defer rt.callers.Remove(caller)
 	began, id := time.Now(), e.Message.ID
 	err = rt.enqueue(ctx, e, caller)
-	c.Submit.Report(submitOutcome(id, e, err))
+	c.Submit().Report(submitOutcome(id, e, err))
 	if err != nil {
 		if ctx.Err() != nil && errors.Is(err, actors.ErrOutcomeUnknown) && errors.Is(err, ctx.Err()) {
 			return nil, &actors.AskTimeout{Message: callers.RefOf(&e.Message), Waited: time.Since(began), For: "unknown", Cause: err}

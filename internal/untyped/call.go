@@ -17,13 +17,11 @@ type Call struct {
 	Caller         json.RawMessage // the step of a run that waits for the end, for Answer; or nil
 	Priority       Priority
 
-	// Submit is set if the call is that of a form which the Message policy has allowed, so the runtime does not ask again.
-	Submit *Submit
-
 	HasKey     bool    // the option IdempotencyKey was used, so an empty key is an error
 	ReplaceKey *string // of the option Replace, or nil
 
-	job bool // a JobType has made the call
+	job    bool // a JobType has made the call
+	submit *Submit
 }
 
 // IsJob reports whether a JobType has made the call. No other call may reach a job's actor. If the ID is "", the runtime chooses a new one.
