@@ -58,8 +58,17 @@ func TestQuestionShowsTheLineThatTellsEncodingsApart(t *testing.T) {
 	s := withSamples(t)
 	polish := encoded(t, charmap.Windows1250, "A\nKraków\nŁódź\nRzeszów")
 	wantPart(t, "similar encodings", s.importedSamples(polish), "£ódŸ Western European (Windows-1252) Łódź Central European")
+	for text, e := range map[string]*charmap.Charmap{
+		"Kovács Péter\nSzőke":                           charmap.Windows1250,
+		"Gül Öztürk\nAyşe":                              charmap.Windows1254,
+		"Müller Jörg has a long name and pays with\n5€": charmap.ISO8859_15,
+		"Müller Jörg has a long name and pays with 5€":  charmap.ISO8859_15,
+	} {
+		words := strings.Fields(text)
+		wantPart(t, "the word that Windows-1252 misreads", s.importedSamples(encoded(t, e, "A\n"+text)), words[len(words)-1])
+	}
 	late := "A\n" + strings.Repeat("Tea\n", 5000) + strings.Repeat("long ", 200) + "Zo\xEB"
-	wantPart(t, "accent at the end", s.importedSamples(late), "long Zoë Western European (Windows-1252)")
+	wantPart(t, "accent at the end", s.importedSamples(late), "…Zoë Western European (Windows-1252)")
 	wantPart(t, "two encodings", s.importedSamples("A\nCafé\nZo\xEB"), "Zoë · CafÃ© Western European (Windows-1252)")
 }
 

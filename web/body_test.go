@@ -59,6 +59,7 @@ func TestS17_WrongOrUnknownCharsetIsRefused(t *testing.T) {
 		form + "; charset=klingon":             "body=Gr%FC%DFe",
 		form + "; charset=ISO-8859-1":          "body=Gr%C3%BC%C3%9Fe",
 		form + "; charset=Shift_JIS":           "body=Gr%FC",
+		form + "; charset=GBK":                 "body=M%C3%BCller",
 		"application/json; charset=klingon":    `{"body":"x"}`,
 		"application/json; charset=ISO-8859-1": `{"body":"Grüße"}`,
 		"multipart/form-data; boundary=b":      part + "Content-Type: text/plain; charset=US-ASCII\r\n\r\nGrüße\r\n--b--",

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/unicode"
 
@@ -35,8 +34,8 @@ func (c charset) decode(text []byte) ([]byte, error) {
 	if declared == unicode.UTF8 {
 		return text, nil
 	}
-	// Some clients declare ISO-8859-1 for whatever they send. Such a charset reads any bytes, and would store ü as Ã¼.
-	if _, hasSingleBytes := declared.(*charmap.Charmap); hasSingleBytes && utf8.Valid(text) && utf8.RuneCount(text) < len(text) {
+	// Some clients declare ISO-8859-1 for whatever they send. That would store ü as Ã¼.
+	if utf8.Valid(text) && utf8.RuneCount(text) < len(text) {
 		return nil, c.refuse("is declared for a text in UTF-8")
 	}
 	decoded, err := declared.NewDecoder().Bytes(text)

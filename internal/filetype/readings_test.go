@@ -372,3 +372,15 @@ func TestS42_TagChoosesAmongTheReadings(t *testing.T) {
 		}
 	}
 }
+
+func TestPageInUTF16WithoutAMarkIsNoTextEvenIfItHasFewZeros(t *testing.T) {
+	page := `<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><script/><text>` + strings.Repeat("中文字", 800) + `</text></svg>`
+	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+		content, _ := binary.Append(nil, order, utf16.Encode([]rune(page)))
+		for _, accept := range []string{".xml", "text/*"} {
+			if got := choose(t, accept, "a.xml", string(content)); got != "" {
+				t.Errorf("accept %q takes it in %v as %q", accept, order, got)
+			}
+		}
+	}
+}

@@ -21,8 +21,9 @@ func isCleanText(text []byte) bool { return countControls(text) == 0 }
 // isMostlyText is like isCleanText, but allows the control characters that logs of terminals, line breaks from Word, separators of
 // databases and the end of a file from DOS have.
 func isMostlyText(text []byte) bool {
-	if bytes.IndexByte(text, 0) >= 0 {
-		return countControls(text) <= len(text)/25 // random bytes have a ninth
+	if at := bytes.IndexByte(text, 0); at >= 0 {
+		// A page in UTF-16 or UTF-32 has NUL in its first character, and examineText could not read it.
+		return at >= 4 && countControls(text) <= len(text)/25 // random bytes have a ninth
 	}
 	return countControls(text) <= 1+len(text)/4
 }

@@ -14,7 +14,7 @@ import (
 
 // The limits of the line that shows an encoding.
 const (
-	leadBytes       = 8   // before its first special character
+	leadBytes       = 8   // before a special character in a long word
 	shownCharacters = 30  // fit beside a radio button on a phone
 	excerptBytes    = 512 // that are decoded; they give more than shownCharacters in each encoding
 )
@@ -34,9 +34,14 @@ func (s Spelling) Script() string {
 // spellingsOf returns a Spelling for each encoding, or none for a file of plain ASCII. Only the start of a file is known to be the start of
 // a character in UTF-16 and UTF-32, so these show the first line.
 func spellingsOf(content io.Reader, start []byte) ([]Spelling, error) {
-	excerpts, err := chooseExcerpts(content)
-	if len(excerpts) == 0 || err != nil {
+	notUTF8, inUTF8, err := findExcerpts(content)
+	if err != nil {
 		return nil, err
+	}
+	// Files that were joined can have lines of both kinds. The user then sees that no answer fits all of them.
+	excerpts := append(tellApart(notUTF8), inUTF8[:min(len(inUTF8), 1)]...)
+	if len(excerpts) == 0 {
+		return nil, nil
 	}
 	spellings := make([]Spelling, len(encodings))
 	for i, e := range encodings {
@@ -52,31 +57,25 @@ func spellingsOf(content io.Reader, start []byte) ([]Spelling, error) {
 	return spellings, nil
 }
 
-// excerpt is the part of a line from shortly before its first special byte, which is NUL or outside of ASCII.
+// excerpt is the part of a line around a special byte, which is NUL or outside of ASCII.
 type excerpt struct {
 	content []byte
 	isCut   bool // at its start
-	variety int  // the number of different special bytes that the user will see
 }
 
-func excerptOf(line []byte) (x excerpt) {
-	isSpecial := func(b byte) bool { return b == 0 || b >= utf8.RuneSelf }
-	first := slices.IndexFunc(line, isSpecial)
-	if first < 0 {
-		return x
+// excerptAt returns the excerpt for a position. It begins with a word, because a character can have several bytes.
+func excerptAt(line []byte, at int) excerpt {
+	start := 0
+	if at > 2*leadBytes {
+		start = bytes.LastIndexAny(line[:at], " ,;\t") + 1
 	}
-	if x.isCut = first > 2*leadBytes; x.isCut {
-		line = line[first-leadBytes:]
+	if at-start > 2*leadBytes && !slices.ContainsFunc(line[start:at], isSpecial) {
+		start = at - leadBytes
 	}
-	x.content = line[:min(len(line), excerptBytes)]
-	var seen [256]bool
-	for _, b := range line[:min(len(line), shownCharacters)] {
-		if isSpecial(b) && !seen[b] {
-			seen[b], x.variety = true, x.variety+1
-		}
-	}
-	return x
+	return excerpt{bytes.Clone(line[start:min(len(line), start+excerptBytes)]), start > 0}
 }
+
+func isSpecial(b byte) bool { return b == 0 || b >= utf8.RuneSelf }
 
 // in returns the first line of the excerpt that is not blank.
 func (x excerpt) in(e namedEncoding) string {
@@ -91,24 +90,47 @@ func (x excerpt) in(e namedEncoding) string {
 	return line
 }
 
-// chooseExcerpts returns the line with the most variety among those that are not UTF-8, and the one among those that are. Variety tells
-// similar encodings apart. Files that were joined can have lines of both kinds, and the user then sees that no answer fits all of them.
-func chooseExcerpts(content io.Reader) ([]excerpt, error) {
-	var notUTF8, inUTF8 excerpt
+// findExcerpts returns the first excerpt for each special byte, separately for the lines that are UTF-8 and for the others.
+func findExcerpts(content io.Reader) (notUTF8, inUTF8 []excerpt, err error) {
+	var seenNotUTF8, seenInUTF8 [256]bool
 	lines := bufio.NewScanner(transform.NewReader(content, &lineEnds{}))
 	lines.Buffer(nil, 4*maxRowBytes) // UTF-32 has four bytes for a letter
 	for lines.Scan() {
-		line, best := lines.Bytes(), &inUTF8
+		line, found, seen := lines.Bytes(), &inUTF8, &seenInUTF8
 		if bytes.IndexByte(line, 0) >= 0 || bytes.ContainsRune(line, utf8.RuneError) {
-			best = &notUTF8
+			found, seen = &notUTF8, &seenNotUTF8
 		}
-		if x := excerptOf(line); x.variety > best.variety {
-			x.content = bytes.Clone(x.content)
-			*best = x
+		for at, b := range line {
+			if isSpecial(b) && !seen[b] {
+				seen[b], *found = true, append(*found, excerptAt(line, at))
+			}
 		}
 	}
 	if errors.Is(lines.Err(), bufio.ErrTooLong) {
-		return nil, Refuse(textLongRow)
+		return nil, nil, Refuse(textLongRow)
 	}
-	return slices.DeleteFunc([]excerpt{notUTF8, inUTF8}, func(x excerpt) bool { return x.variety == 0 }), lines.Err()
+	return notUTF8, inUTF8, lines.Err()
+}
+
+// tellApart chooses among excerpts until no further one makes two answers differ that look alike. "Kovács" is the same in Windows-1252 and
+// Windows-1250, so the user also needs "Szőke".
+func tellApart(candidates []excerpt) (chosen []excerpt) {
+	answers := make([]string, len(encodings)) // what each encoding shows so far
+	for different := 0; ; {
+		var best excerpt
+		var withBest []string
+		for _, x := range candidates {
+			with := slices.Clone(answers)
+			for i, e := range encodings {
+				with[i] += x.in(e) + "\n"
+			}
+			if n := len(slices.Compact(slices.Sorted(slices.Values(with)))); n > different {
+				best, withBest, different = x, with, n
+			}
+		}
+		if withBest == nil {
+			return chosen
+		}
+		chosen, answers = append(chosen, best), withBest
+	}
 }
