@@ -12,22 +12,22 @@ import (
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/gosource"
 )
 
-// chatFile has the example chat.
-const chatFile = "features/chat/chat.go"
+// chatFiles have the example chat: the first in a new application, and the second in one that began with release 0.5 or 0.6.
+var chatFiles = []string{"features/chat/chat.go", "internal/site/chat.go"}
 
-// chatPath matches the constant with the address of the example chat. Its groups are the start and the address.
-var chatPath = regexp.MustCompile(`(?m)^((?:const|\t)\s*Path\s*=\s*)"([^"]*)"`)
+// chatPath matches the constant with the address of the example chat. Its groups are the start, the name and the address.
+var chatPath = regexp.MustCompile(`(?m)^((?:const|\t)\s*((?:chat)?Path)\s*=\s*)"([^"]*)"`)
 
 // planStartPage moves the example chat to /chat, so that the start page can lead to a team. Any other feature keeps the start page.
 func (app *application) planStartPage() (notes []string, err error) {
 	start := "The start page leads to a team."
 	for _, s := range app.sources {
 		found := chatPath.FindSubmatch(s.content)
-		isChat := s.name == chatFile && found != nil
+		isChat := slices.Contains(chatFiles, s.name) && found != nil
 		switch {
-		case isChat && string(found[2]) == "/":
+		case isChat && string(found[3]) == "/":
 			if other := app.claims[pageRoute("/chat")]; other != "" {
-				return nil, fmt.Errorf("teams move the example chat to /chat, which %s already has: give Path in %s a free path", other, s.name)
+				return nil, fmt.Errorf("teams move the example chat to /chat, which %s already has: give %s in %s a free path", other, found[2], s.name)
 			}
 			app.change(file{s.name, bytes.Replace(s.content, found[0], slices.Concat(found[1], []byte(`"/chat"`)), 1)})
 			notes = append(notes, "The example chat has moved to /chat.")

@@ -72,6 +72,15 @@ func TestStartPageStaysWithAnotherFeatureThanTheChat(t *testing.T) {
 	}
 }
 
+func TestChatOfAnUpdatedApplicationMovesToo(t *testing.T) {
+	f := newFolder(t)
+	f.remove("features/chat")
+	f.write("internal/site/chat.go", "package site\n\nconst chatPath = \"/\"\n\nfunc (a *app) chatRoutes() { r.Get(chatPath, h) }\n")
+	wantParts(t, f.generate(firstOfATeam), "start page leads to a team")
+	f.has("internal/site/chat.go", `const chatPath = "/chat"`)
+	f.refuses("--actor chat", `GET "/chat", which internal/site/chat.go already has`)
+}
+
 func TestIdentifiersOfTeamsAreFreeInOtherPackages(t *testing.T) {
 	f := newFolder(t)
 	f.write("features/mine/mine.go", "package mine\nfunc IsMember() {}")

@@ -23,7 +23,7 @@ var teamsRepairs = append(make([]Repair, 3),
 		Text: "IsMember and EnterTeam now admit the roles in memberRoles. If you have added a role to teamRoles in team.go, delete that list,\n" +
 			"and give memberRoles a line such as addRole(\"clerk\"), for that role. Without it, its users lose their rights.\n" +
 			"If the table earlier_team_roles has a role that your code lacks, the server does not start, and names that line.",
-		Files: []string{SiteFolder + "/team.go", SiteFolder + "/team_list.go", SiteFolder + "/team_roles.go"},
+		Files: []string{SiteFolder + "/app.go", SiteFolder + "/team.go", SiteFolder + "/team_list.go", SiteFolder + "/team_roles.go"},
 	},
 )
 
