@@ -164,7 +164,8 @@ func (e *SetupFailed) Error() string {
 
 func (e *SetupFailed) Unwrap() error { return e.Reason }
 
-// StateTooNew reports a stored state whose version is newer than this build's.
+// StateTooNew reports a stored state whose version is newer than this build's. Its field Type names the actor type, and Stored and
+// Known are the two versions.
 type StateTooNew = actorerrors.StateTooNew
 
 // AskTimeout is returned if Ask or Wait stops waiting. The message is still processed, and the caller can wait for Message again.
@@ -259,11 +260,11 @@ type TooLarge = actorerrors.TooLarge
 type InvalidDocument = actorerrors.InvalidDocument
 
 // InvalidID reports an actor id or a key that is not 1 to [MaxIDBytes] bytes of valid UTF-8 without control characters. The error omits the
-// text, which is untrusted.
+// text, which is untrusted. Its field What names the id or key, Rule is the rule that it breaks, and Bytes is its size.
 type InvalidID = actorerrors.InvalidID
 
-// InvalidTime reports a time that cannot be stored: one outside the years 0 to 9999.
+// InvalidTime reports a time that cannot be stored: one outside the years 0 to 9999. Its field Time is that time.
 type InvalidTime = actorerrors.InvalidTime
 
-// InvalidSchedule reports a [Daily] or [Cron] that cannot be scheduled.
+// InvalidSchedule reports a [Daily] or [Cron] that cannot be scheduled. Its field Expression is the schedule, and Reason says what is wrong.
 type InvalidSchedule = actorerrors.InvalidSchedule

@@ -144,10 +144,10 @@ func (r *keysRun) address(team int) actors.Address {
 // follow follows a team as the hub does. It reads only if the result has no snapshot.
 func (r *keysRun) follow(team int) {
 	var received atomic.Bool
-	r.stop[team] = r.rt.FollowQuery(r.address(team), func(s actors.Snapshot) {
+	r.stop[team] = r.rt.FollowQueryReads(r.address(team), func(s actors.Snapshot) {
 		received.Store(true)
 		r.shown[team].Store(*s.Rows.Value.(*int64))
-	})
+	}, func(bool) {})
 	if !received.Load() {
 		r.load(team)
 	}

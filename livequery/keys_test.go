@@ -140,7 +140,7 @@ func TestQ20_KeysAreFollowedIfTheCheckFails(t *testing.T) {
 		defer func() { must(t, rt.Close()) }()
 		var shown atomic.Value
 		address := actors.Address{Type: myOrders.Name(), ID: "1"}
-		defer rt.FollowQuery(address, func(s actors.Snapshot) { shown.Store(*s.Rows.Value.(*string)) })()
+		defer rt.FollowQueryReads(address, func(s actors.Snapshot) { shown.Store(*s.Rows.Value.(*string)) }, func(bool) {})()
 		_, err = rt.ReadQuery(t.Context(), address)
 		must(t, err)
 		db.exec("DELETE FROM orders WHERE id = 1")

@@ -96,13 +96,8 @@ func (rt engine) ReadQuery(ctx context.Context, a actors.Address) (actors.Snapsh
 // reads the query before it answers a subscribe.
 func (rt engine) QueryMayLackWrite(a actors.Address) bool { return rt.queries.MayLackWrite(a) }
 
-// FollowQuery calls receive with each new snapshot of a live query, in order, until stop is called. No policy is asked.
-func (rt engine) FollowQuery(a actors.Address, receive func(actors.Snapshot)) (stop func()) {
-	return rt.queries.Follow(a, receive, func(bool) {})
-}
-
-// FollowQueryReads is like FollowQuery. It also calls failing, at once and after each read, with whether the last read has failed. The hub
-// uses it to tell pages that they are behind.
+// FollowQueryReads calls receive with each new snapshot of a live query, in order, until stop is called. It also calls failing, at once and after
+// each read, with whether the last read has failed. The hub uses that to notify pages that they are behind. No policy is asked.
 func (rt engine) FollowQueryReads(a actors.Address, receive func(actors.Snapshot), failing func(bool)) (stop func()) {
 	return rt.queries.Follow(a, receive, failing)
 }

@@ -29,7 +29,7 @@ func TestOverviewNamesALiveQueryThatKeepsFailing(t *testing.T) {
 				read := 7
 				if followed {
 					typ, id := orders.With(7).Address()
-					defer f.rt.FollowQuery(actors.Address{Type: typ, ID: id}, func(actors.Snapshot) {})()
+					defer f.rt.FollowQueryReads(actors.Address{Type: typ, ID: id}, func(actors.Snapshot) {}, func(bool) {})()
 					_, _ = orders.With(7).Snapshot(t.Context(), f.rt) // it fails
 					read = 8
 				}

@@ -111,11 +111,11 @@ func freezeUnderLoad(t *testing.T, f failover, delay time.Duration) map[string]t
 	}
 	for n := range 4 {
 		query := actors.Address{Type: lowest.Name(), ID: lowest.With(n).ID()}
-		defer p.FollowQuery(query, func(s actors.Snapshot) {
+		defer p.FollowQueryReads(query, func(s actors.Snapshot) {
 			if *s.Rows.Value.(*int) == -1 {
 				succeeded(fmt.Sprint("live query ", n), time.Now())
 			}
-		})()
+		}, func(bool) {})()
 		eventually(t, "the query is read", patience, func() bool {
 			_, err := p.ReadQuery(t.Context(), query)
 			return err == nil

@@ -520,11 +520,11 @@ func (w *work) followCount(t *testing.T, query interface{ Address() (typ, id str
 	latest.Store(-1)
 	typ, id := query.Address()
 	address := actors.Address{Type: typ, ID: id}
-	t.Cleanup(w.rt.FollowQuery(address, func(s actors.Snapshot) {
+	t.Cleanup(w.rt.FollowQueryReads(address, func(s actors.Snapshot) {
 		if s.Rows != nil {
 			latest.Store(int64(*s.Rows.Value.(*int)))
 		}
-	}))
+	}, func(bool) {}))
 	_, err := w.rt.ReadQuery(t.Context(), address)
 	check(t, err)
 	return func() int { return int(latest.Load()) }

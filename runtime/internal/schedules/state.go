@@ -17,7 +17,7 @@ import (
 // maxJobs limits the jobs whose schedules are read together.
 const maxJobs = 1000
 
-// state is that of the actor, whose id is the name of the job. Processes of release 0.4 run the same actor. They keep Last and Owners, and do not update them.
+// state is that of the actor, whose id is the name of the job. In a state that release 0.4 has stored, Last and Owners can be missing or out of date.
 type state struct {
 	Schedules map[string]*schedule `json:"schedules"`        // by id
 	Last      map[string]lastJob   `json:"last,omitempty"`   // by the id of the schedule
