@@ -57,7 +57,7 @@ func TestUserChoosesAnyOtherEncodingByALineOfTheFile(t *testing.T) {
 func TestQuestionShowsTheLineThatTellsEncodingsApart(t *testing.T) {
 	s := withSamples(t)
 	polish := encoded(t, charmap.Windows1250, "A\nKraków\nŁódź\nRzeszów")
-	wantPart(t, "similar encodings", s.importedSamples(polish), "£ódŸ Western European (Windows-1252) Łódź Central European")
+	wantPart(t, "similar encodings", s.importedSamples(polish), "£ódŸ · Kraków Western European (Windows-1252) Łódź · Kraków Central European")
 	for text, e := range map[string]*charmap.Charmap{
 		"Kovács Péter\nSzőke":                           charmap.Windows1250,
 		"Gül Öztürk\nAyşe":                              charmap.Windows1254,

@@ -32,7 +32,7 @@ func TestPolicyIsAskedAboutACallThatAWrapperHasChanged(t *testing.T) {
 		return nil
 	})
 	onlyAda := engrave.Senders(func(_ context.Context, id string, _ nameplate) error { return actors.AllowIf(id == "ada") })
-	rt := runtimetest.New(t, runtime.Config{Types: []actors.AnyType{plates}, Policy: actors.Rules(plates.Public(), onlyAda)})
+	rt := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{plates}, Policy: actors.Rules(plates.Public(), onlyAda)})
 	for to, want := range map[string]struct {
 		status int
 		name   string

@@ -469,7 +469,7 @@ func TestO1_ClosedDashboardCostsNothing(t *testing.T) {
 			stacks := make([]byte, 4<<20)
 			goroutines := 0
 			for stack := range strings.SplitSeq(string(stacks[:goruntime.Stack(stacks, true)]), "\n\n") {
-				if strings.Contains(stack, "synctest bubble") && !strings.Contains(stack, "internal/workers.") { // a hub keeps some idle ones
+				if strings.Contains(stack, "synctest bubble") && !strings.Contains(stack, "hub/workers.") { // a hub keeps some idle ones
 					goroutines++
 				}
 			}

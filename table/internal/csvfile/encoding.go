@@ -39,13 +39,13 @@ type namedEncoding struct {
 
 // encodings are those from which the user chooses, in this order.
 var encodings = []namedEncoding{
-	{UTF8, "", unicode.UTF8},
 	{"Windows-1252", textWestern, charmap.Windows1252},
 	{"Windows-1250", textCentral, charmap.Windows1250},
 	{"Windows-1251", textCyrillic, charmap.Windows1251},
 	{"Mac Roman", textWestern, charmap.Macintosh},
 	{"Shift-JIS", texts.New("Japanese"), japanese.ShiftJIS},
 	{"GB18030", texts.New("Simplified Chinese"), simplifiedchinese.GB18030},
+	{UTF8, "", unicode.UTF8}, // for a file that has lost a character
 	{utf16, "", unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)},
 	{"Big5", texts.New("Traditional Chinese"), traditionalchinese.Big5},
 	{"EUC-KR", texts.New("Korean"), korean.EUCKR},

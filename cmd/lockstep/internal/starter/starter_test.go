@@ -83,7 +83,7 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 // teamsRevisions has the digest of each revision of the files of teams, from 1.
 var teamsRevisions = []string{
 	"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a", "e9fb9d2d62c3", "dd09d4a4dda1", "652198519dcd",
-	"89ac8a990a0b", "9221338a9185", "e6beba7d1e4d",
+	"89ac8a990a0b", "9221338a9185", "04f6fa1f227f",
 }
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {

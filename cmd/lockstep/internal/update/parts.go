@@ -27,7 +27,7 @@ func (app *application) parts(today starter.Set) ([]part, error) {
 	main, err := starter.Of(files)
 	if errors.Is(err, starter.ErrUnknown) {
 		return nil, fmt.Errorf(`%w: restore it from the last commit that has it, which "git log -- %s" helps to find. `+
-			`An application that is older than Lockstep 0.5 never had it, and cannot be updated`, err, starter.RecordFile)
+			`An application that is older than Lockstep 0.5 never had it: see docs/reference/generate.md#missing-parts-of-the-starter`, err, starter.RecordFile)
 	}
 	if err != nil {
 		return nil, err
