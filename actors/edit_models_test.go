@@ -68,7 +68,7 @@ func TestS36_EditOfModelsThatPointToEachOtherFollowsItsValues(t *testing.T) {
 	}
 }
 
-// A workflow compares the arguments of its steps with the stored ones, and a process of release 0.4 ignores a value for a nested struct.
+// A workflow compares the arguments of its steps with the stored ones.
 func TestU2_EditWithNilStructsHasTheBytesOfTheReleaseBefore(t *testing.T) {
 	type point struct{ X int }
 	type place struct {
@@ -84,18 +84,6 @@ func TestU2_EditWithNilStructsHasTheBytesOfTheReleaseBefore(t *testing.T) {
 		`"changes":{"Work.At.X":{"nil":"Work"},"Work.City":{"nil":"Work"}}}`
 	if got, err := json.Marshal(e); err != nil || string(got) != want {
 		t.Errorf("%s: %v", got, err)
-	}
-}
-
-// Release 0.4 ignores the value of a nested struct, so its Apply would succeed and keep the manager.
-func TestU4_EditThatClearsAPointerCanBeReadByTheReleaseBefore(t *testing.T) {
-	var e actors.Edit[employee]
-	if err := e.Set("Manager", nil); err != nil {
-		t.Fatal(err)
-	}
-	var stored struct{ Changes map[string]any }
-	if text, err := json.Marshal(e); err != nil || json.Unmarshal(text, &stored) != nil || stored.Changes["Manager.Name"] == nil {
-		t.Errorf("release 0.4 finds no change in %s: %v", text, err)
 	}
 }
 

@@ -97,7 +97,7 @@ func TestContentsListEachPage(t *testing.T) {
 }
 
 // manualWords is the size of the manual after its last cut. Lower it after the next one.
-const manualWords = 190_000
+const manualWords = 189_000
 
 func TestManualHasNotGrownByATenth(t *testing.T) {
 	t.Chdir(mainFolder)

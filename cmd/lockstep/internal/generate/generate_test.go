@@ -144,7 +144,7 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 	f.generate("flags raised:bool")
 	f.write("features/my/own/mine.go", "package own\n"+`import "example.com/myapp/internal/api"; const path = "/bills"`+"\n"+
 		`var _, _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour"), r.Get(path, h)`+"\n"+
-		`var _, _, _ = table.NewList("hikes", r, q), table.NewOne("walk", r), table.ChoicesOf[string]("ride_user_choices", s)`)
+		`var _, _, _ = table.NewList("hikes", r, q), table.NewOne("walk", r), livequery.New[*sql.Tx]("ride_user_choices", s)`)
 	f.write("internal/api/api.templ", "package api\n\nvar _ = views.DefineForm[Car](\"add_car\")\n")
 	f.write("features/boats/mine_test.go", "package boats")
 	f.write("features/ships/ships_templ.go", "package ships")
