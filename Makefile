@@ -101,7 +101,7 @@ full-fuzz: fuzz
 full-bench:
 	$(MAKE) bench BENCHTIME=1x
 
-full-versions: modern old-gin
+full-versions: modern old-gin compat
 
 LONG_SUITES = forms client starter
 full-latest-short:

@@ -60,11 +60,13 @@ func TestQuestionShowsTheLineThatTellsEncodingsApart(t *testing.T) {
 	wantPart(t, "similar encodings", s.importedSamples(polish), "£ódŸ · Kraków Western European (Windows-1252) Łódź · Kraków Central European")
 	for text, e := range map[string]*charmap.Charmap{
 		"Kovács Péter\nSzőke":                           charmap.Windows1250,
+		"Đuro\nKovačević":                               charmap.Windows1250,
+		"számlák/2026/01/INV-000123/scan/2/Győr":        charmap.Windows1250,
 		"Gül Öztürk\nAyşe":                              charmap.Windows1254,
 		"Müller Jörg has a long name and pays with\n5€": charmap.ISO8859_15,
 		"Müller Jörg has a long name and pays with 5€":  charmap.ISO8859_15,
 	} {
-		words := strings.Fields(text)
+		words := strings.Fields(strings.ReplaceAll(text, "/", " "))
 		wantPart(t, "the word that Windows-1252 misreads", s.importedSamples(encoded(t, e, "A\n"+text)), words[len(words)-1])
 	}
 	late := "A\n" + strings.Repeat("Tea\n", 5000) + strings.Repeat("long ", 200) + "Zo\xEB"

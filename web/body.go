@@ -89,7 +89,7 @@ func (p *post) readForm() error {
 		if err != nil {
 			return unreadable(err)
 		}
-		if err := p.addEncodedValue(charset, name, value); err != nil {
+		if err := p.addEncodedValue(name, charset, value, charset); err != nil {
 			return err
 		}
 	}

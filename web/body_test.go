@@ -41,6 +41,8 @@ func TestS17_DeclaredCharsetIsDecoded(t *testing.T) {
 		{form + "; charset=ISO-8859-1", "body=Hello", "Hello"},
 		{form + "; charset=Shift_JIS", "body=%8E%52%93%63", "山田"},
 		{"multipart/form-data; boundary=b; charset=ISO-8859-1", part + "Content-Type: text/plain; charset=UTF-8\r\n\r\nGrüße\r\n--b--", "Grüße"},
+		{form + "; charset=GBK", "body=%C5%AE", "女"}, // also valid UTF-8
+		{"multipart/form-data; boundary=b", part + "Content-Type: text/plain; charset=UTF-16LE\r\n\r\nH\x00i\x00\r\n--b--", "Hi"},
 		{form + "; charset=iso-8859-15", "body=%A4", "€"},
 		{form + "; charset=windows-1251", "body=%E4%E0", "да"},
 		{"application/json; charset=ISO-8859-1", "{\"body\":\"Gr\xfc\xdfe\"}", "Grüße"},
@@ -59,7 +61,6 @@ func TestS17_WrongOrUnknownCharsetIsRefused(t *testing.T) {
 		form + "; charset=klingon":             "body=Gr%FC%DFe",
 		form + "; charset=ISO-8859-1":          "body=Gr%C3%BC%C3%9Fe",
 		form + "; charset=Shift_JIS":           "body=Gr%FC",
-		form + "; charset=GBK":                 "body=M%C3%BCller",
 		"application/json; charset=klingon":    `{"body":"x"}`,
 		"application/json; charset=ISO-8859-1": `{"body":"Grüße"}`,
 		"multipart/form-data; boundary=b":      part + "Content-Type: text/plain; charset=US-ASCII\r\n\r\nGrüße\r\n--b--",

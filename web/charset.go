@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"unicode/utf8"
 
+	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/unicode"
 
@@ -34,8 +35,9 @@ func (c charset) decode(text []byte) ([]byte, error) {
 	if declared == unicode.UTF8 {
 		return text, nil
 	}
-	// Some clients declare ISO-8859-1 for whatever they send. That would store ü as Ã¼.
-	if utf8.Valid(text) && utf8.RuneCount(text) < len(text) {
+	// Some clients declare ISO-8859-1 for whatever they send. Such a charset reads any bytes, and would store ü as Ã¼. A charset with
+	// several bytes for a letter is believed, because a short text in it can be valid UTF-8 by chance.
+	if _, hasSingleBytes := declared.(*charmap.Charmap); hasSingleBytes && utf8.Valid(text) && utf8.RuneCount(text) < len(text) {
 		return nil, c.refuse("is declared for a text in UTF-8")
 	}
 	decoded, err := declared.NewDecoder().Bytes(text)
@@ -50,10 +52,10 @@ func (c charset) refuse(reason string) error {
 	return &Error{Status: http.StatusUnsupportedMediaType, Code: CodeUnsupportedType, Text: textWrongCharset, Cause: cause}
 }
 
-// addEncodedValue is addValue for a name and a value in a charset.
-func (p *post) addEncodedValue(c charset, name, value string) error {
-	decodedName, wrongName := c.decode([]byte(name))
-	decodedValue, wrongValue := c.decode([]byte(value))
+// addEncodedValue is addValue for a name and a value that each have a charset.
+func (p *post) addEncodedValue(name string, ofName charset, value string, ofValue charset) error {
+	decodedName, wrongName := ofName.decode([]byte(name))
+	decodedValue, wrongValue := ofValue.decode([]byte(value))
 	if err := cmp.Or(wrongName, wrongValue); err != nil {
 		return err
 	}

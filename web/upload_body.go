@@ -203,8 +203,8 @@ func (b *multipartBody) readValue(part *multipart.Part) error {
 	if _, isKnown := b.input.Field(name); name == "" || isFileInput && len(value) == 0 && !isKnown {
 		return nil
 	}
-	charset := cmp.Or(charsetOf(http.Header(part.Header)), charsetOf(b.r.Header))
-	return b.addEncodedValue(charset, name, string(value))
+	ofRequest := charsetOf(b.r.Header)
+	return b.addEncodedValue(name, ofRequest, string(value), cmp.Or(charsetOf(http.Header(part.Header)), ofRequest))
 }
 
 func (b *multipartBody) readFile(part *multipart.Part) error {

@@ -63,14 +63,17 @@ type excerpt struct {
 	isCut   bool // at its start
 }
 
-// excerptAt returns the excerpt for a position. It begins with a word, because a character can have several bytes.
+// excerptAt returns an excerpt that shows the byte at a position. It begins with the line or the word if that is near.
 func excerptAt(line []byte, at int) excerpt {
 	start := 0
 	if at > 2*leadBytes {
 		start = bytes.LastIndexAny(line[:at], " ,;\t") + 1
 	}
-	if at-start > 2*leadBytes && !slices.ContainsFunc(line[start:at], isSpecial) {
+	if at-start > 2*leadBytes {
 		start = at - leadBytes
+		for start > 0 && isSpecial(line[start-1]) { // that byte can be the first half of a character
+			start--
+		}
 	}
 	return excerpt{bytes.Clone(line[start:min(len(line), start+excerptBytes)]), start > 0}
 }
@@ -122,7 +125,7 @@ func tellApart(candidates []excerpt) (chosen []excerpt) {
 		for _, x := range candidates {
 			with := slices.Clone(answers)
 			for i, e := range encodings {
-				with[i] += x.in(e) + "\n"
+				with[i] += strings.ReplaceAll(x.in(e), "Ð", "Đ") + "\n" // the Icelandic letter looks like the Croatian one
 			}
 			if n := len(slices.Compact(slices.Sorted(slices.Values(with)))); n > different {
 				best, withBest, different = x, with, n
