@@ -30,11 +30,15 @@ func TestWrongPasswordsAreLimitedForEachAddress(t *testing.T) {
 		g.client.Transport = address
 		return g
 	}
+	try := func(password string) *guest {
+		g := from("198.51.100.1").get("/admin")
+		return g.submit("/sign-in", g.form("/sign-in"), "password", password)
+	}
 	for i := range 5 {
 		from("198.51.100.1").signIn().wants(200, "Back office")
-		from("198.51.100.1").post("/sign-in", url.Values{"password": {fmt.Sprint("typo ", i)}}).wants(422, "The password is wrong.")
+		try(fmt.Sprint("typo ", i)).wants(422, "The password is wrong.")
 	}
-	from("198.51.100.1").signIn().wants(429, "After 5 wrong passwords, you have to wait.").get("/admin").wants(200, "Sign in")
+	try(password).wants(429, "After 5 wrong passwords, you have to wait.").get("/admin").wants(200, "Sign in")
 	from("198.51.100.2").signIn().wants(200, "Back office")
 }
 
