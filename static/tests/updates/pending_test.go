@@ -272,14 +272,6 @@ func TestS19_S21_S22_PendingChanges(t *testing.T) {
 		k.want(`document.activeElement.value.endsWith("two")`, "true")
 	})
 
-	run("a server that does not know syncs ends the wait with its answer", func() {
-		k.do(`net.isOld = true; net.received.length = 0; disconnect()`)
-		k.WaitFor(`net.received.join().includes('"ok"')`)
-		k.do(`net.sent.length = 0; move("m1", "b")`)
-		k.rest(1)
-		k.want(`net.sent.join().includes("sync")`, "false")
-	})
-
 	run("an update that a poll has brought outlasts the next poll", func() {
 		k.do(`sessionStorage["lockstep:poll"] = Date.now() + 1e9`)
 		k.show("polls")

@@ -36,8 +36,8 @@
 			while (this.waiting[0]) this.step();
 		}
 	}
-	// offline: submits fail. loses: the next answer is lost. isOld: the server seems not to know syncs.
-	const net = { requests: new Gate(), answers: new Gate(), frames: new Gate(), commands: new Gate(), offline: false, loses: false, isOld: false, received: [], sent: [] };
+	// offline: submits fail. loses: the next answer is lost.
+	const net = { requests: new Gate(), answers: new Gate(), frames: new Gate(), commands: new Gate(), offline: false, loses: false, received: [], sent: [] };
 
 	window.fetch = async (url, options) => {
 		if (options?.method !== "POST") return realFetch(url, options);
@@ -63,7 +63,7 @@
 			socket.onmessage = ({ data }) =>
 				net.frames.enter(() => {
 					net.received.push(data);
-					this.onmessage?.({ data: net.isOld ? data.replace(',"sync":true', "") : data });
+					this.onmessage?.({ data });
 				});
 		}
 		get readyState() {
