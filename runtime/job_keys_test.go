@@ -212,8 +212,8 @@ func TestJ8_JobStartsAlthoughItsInputChangesFasterThanTheLineMoves(t *testing.T)
 			pause(t, db, "job:mail", "for-busy", false)
 			pass(10 * time.Second)
 			proceed <- struct{}{}
+			pass(time.Second) // a job that is enqueued while the worker is free would start at once
 		}
-		pass(time.Second)
 		m.sent.expect(t, "jobs", "first", "second", "third", "version 2")
 		close(proceed)
 	})
