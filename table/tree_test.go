@@ -1,8 +1,13 @@
 package table_test
 
 import (
+	"context"
 	"database/sql"
+	"encoding/json"
 	"testing"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 )
 
 const belowItself = "A record cannot be below itself. Choose one that is neither this record nor below it."
@@ -61,6 +66,35 @@ func TestTwoMovesAtOnceMakeNoCycleOnPostgreSQL(t *testing.T) {
 		must(t, s.transact(func(tx *sql.Tx) error {
 			_, err := s.folders.AllIn("acme").Set(t.Context(), tx, []string{"a"}, `parent_id = 'd'`)
 			go func() { second <- updateRow(d, s.folders, "d", func(row *folder) { row.ParentID = "c" }) }()
+			s.waitForBlocked(tx, second)
+			return err
+		}))
+		wantRefusal(t, "the second", <-second, "parent_id: "+belowItself)
+		want(t, "roots", s.count(`folders WHERE parent_id IS NULL`), 1)
+	})
+}
+
+// With a snapshot from before its lock, the second move would not see the first.
+func TestE7_MoveInAnEditFormMakesNoCycleOnPostgreSQL(t *testing.T) {
+	onPostgres(t, func(t *testing.T, d database) {
+		s, second := createShop(d).serve(t, idle), make(chan error, 1)
+		s.addTree()
+		edit := func(change func(*folder)) error {
+			_, err := s.rt.WriteRows(t.Context(), store.RowsWrite{SQL: true, Edit: &store.Edit{Form: "edit_folder"},
+				Write: func(ctx context.Context, tx any, _ actors.Tx) (json.RawMessage, error) {
+					return json.RawMessage("null"), s.folders.AllIn("acme").Update(ctx, tx.(*sql.Tx), "d", func(row *folder) error {
+						change(row)
+						return nil
+					})
+				}})
+			return err
+		}
+		calls := 0
+		must(t, edit(func(row *folder) { row.Name, calls = "Drafts", calls+1 }))
+		want(t, "calls of a function that locks its row", calls, 1)
+		must(t, s.transact(func(tx *sql.Tx) error {
+			_, err := s.folders.AllIn("acme").Set(t.Context(), tx, []string{"a"}, `parent_id = 'd'`)
+			go func() { second <- edit(func(row *folder) { row.ParentID = "c" }) }()
 			s.waitForBlocked(tx, second)
 			return err
 		}))

@@ -14,6 +14,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -21,7 +23,7 @@ import (
 // The two take turns, so that other load affects both. One iteration is 160 requests to each. sqlite has Config.ShareCommits, and
 // sqlite-singly has not.
 //
-//	go test -run '^$' -bench BenchmarkWrite -benchtime 20x ./web
+//	go test -run '^$' -bench 'BenchmarkWrite$' -benchtime 20x ./web
 func BenchmarkWrite(b *testing.B) {
 	for _, name := range append([]string{"sqlite-singly"}, memoDialects...) {
 		for _, statements := range []int{1, 3} {
@@ -36,8 +38,48 @@ func BenchmarkWrite(b *testing.B) {
 	}
 }
 
+// BenchmarkWriteEdit compares an edit with a web.Write of a plain struct, which is not isolated. Both read a row and write it.
+// Each of the 16 callers has its own row. With locks=true both read with FOR UPDATE.
+//
+//	go test -run '^$' -bench BenchmarkWriteEdit -benchtime 20x ./web
+func BenchmarkWriteEdit(b *testing.B) {
+	for _, dialect := range []string{"postgres", "mysql"} {
+		for _, clause := range []string{"", " FOR UPDATE"} {
+			b.Run(fmt.Sprintf("%s/locks=%t", dialect, clause != ""), func(b *testing.B) {
+				h := openHotel(b, dialect)
+				save := func(r *http.Request, tx *sql.Tx, change func(*booking) error) error {
+					var row booking
+					id := r.URL.Path[1:]
+					err := tx.QueryRowContext(r.Context(), h.statement("SELECT guest FROM bookings WHERE id = $1"+clause), id).Scan(&row.Guest)
+					if err == nil {
+						err = change(&row)
+					}
+					if err == nil {
+						const update = "UPDATE bookings SET guest = CASE guest WHEN '' THEN 'Ann' ELSE '' END WHERE id = $1"
+						_, err = tx.ExecContext(r.Context(), h.statement(update), id)
+					}
+					return err
+				}
+				live, answer := h.process(b).live(b, memoKeyOld), web.Answer{Next: "/", Editable: []string{"note"}}
+				plain := web.WriteCommand(live, replaceBooking, func(r *http.Request, tx *sql.Tx, in booking) error {
+					return save(r, tx, func(row *booking) error { row.Note = in.Note; return nil })
+				}, web.Answer{Next: "/"})
+				edit := web.WriteCommand(live, editBooking, func(r *http.Request, tx *sql.Tx, edit actors.Edit[booking]) error {
+					return save(r, tx, edit.Apply)
+				}, answer)
+				compareTimes(b, timeRequests(b, plain, jsonPost(`{"note":"late"}`)), timeRequests(b, edit, jsonPost(newNote)))
+			})
+		}
+	}
+}
+
+var replaceBooking = views.DefineForm[booking]("replace_booking")
+
 func compareWrites(b *testing.B, plain, write http.Handler) {
-	plainTime, writeTime := timeRequests(b, plain), timeRequests(b, write)
+	compareTimes(b, timeRequests(b, plain, memoPost), timeRequests(b, write, memoPost))
+}
+
+func compareTimes(b *testing.B, plainTime, writeTime func() time.Duration) {
 	plainTime() // opens the connections
 	writeTime()
 	var plainTook, writeTook time.Duration
@@ -99,8 +141,23 @@ func plainHandler(transact func(*http.Request, memoInput) error) http.HandlerFun
 
 const memoCallers, memoRequests = 16, 10
 
-// timeRequests serves a handler, and returns a function that sends one round of requests to it.
-func timeRequests(b *testing.B, h http.Handler) func() time.Duration {
+// timedPost is a request of a benchmark. Its body gets a new key.
+type timedPost struct {
+	contentType string
+	body        func(key string) string
+	status      int
+}
+
+var memoPost = timedPost{
+	"application/x-www-form-urlencoded", func(key string) string { return "body=Help+is+on+its+way.&_ls_key=" + key }, http.StatusSeeOther,
+}
+
+func jsonPost(body string) timedPost {
+	return timedPost{"application/json", func(string) string { return body }, http.StatusOK}
+}
+
+// timeRequests serves a handler, and returns a function that sends one round of requests to it. The path is the number of the caller.
+func timeRequests(b *testing.B, h http.Handler, post timedPost) func() time.Duration {
 	server := httptest.NewServer(h)
 	b.Cleanup(server.Close)
 	client := server.Client()
@@ -109,18 +166,19 @@ func timeRequests(b *testing.B, h http.Handler) func() time.Duration {
 	return func() time.Duration {
 		began := time.Now()
 		var callers sync.WaitGroup
-		for range memoCallers {
+		for caller := range memoCallers {
 			callers.Go(func() {
 				for range memoRequests {
-					r, _ := http.NewRequest("POST", server.URL, strings.NewReader("body=Help+is+on+its+way.&_ls_key="+rand.Text()))
-					r.Header = http.Header{"Content-Type": {"application/x-www-form-urlencoded"}, "Origin": {server.URL}}
+					key := rand.Text()
+					r, _ := http.NewRequest("POST", fmt.Sprint(server.URL, "/", caller), strings.NewReader(post.body(key)))
+					r.Header = http.Header{"Content-Type": {post.contentType}, "Origin": {server.URL}, "Idempotency-Key": {key}}
 					answer, err := client.Do(r)
 					if err != nil {
 						b.Error(err)
 						return
 					}
 					text, _ := io.ReadAll(answer.Body)
-					if _ = answer.Body.Close(); answer.StatusCode != http.StatusSeeOther {
+					if _ = answer.Body.Close(); answer.StatusCode != post.status {
 						b.Errorf("status %d: %s", answer.StatusCode, text)
 						return
 					}

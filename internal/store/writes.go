@@ -32,11 +32,18 @@ type RowsWrite struct {
 	Digest string        // of the input, at most 191 bytes; the store does not compare it
 	Keep   time.Duration // after which the key expires
 	SQL    bool          // Write needs a *sql.Tx on PostgreSQL too
+	Edit   *Edit         // nil unless Write reads a record and stores it again
 	// Write gets a pgx.Tx on PostgreSQL and a *sql.Tx otherwise, and the same transaction for EnqueueTx. It returns a JSON document.
 	// Its ctx has the values of the caller's, is marked by untyped.WithTransaction, and ends at the store's write limit. Write runs on
 	// another goroutine, which may outlive WriteRows if it ignores that limit. After a deadlock or a serialization failure it runs again,
-	// and if a transaction that it shares with other writes is rolled back.
+	// if a transaction that it shares with other writes is rolled back, and if an Edit needs another isolation level.
 	Write func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error)
+}
+
+// Edit marks a RowsWrite that must not overwrite what another transaction commits between its read and its write (E7).
+type Edit struct {
+	Form string // the store expects the edits of one form to run the same statements
+	Path string // of the request, which usually names the record
 }
 
 // Written is what is stored under the key of a RowsWrite.

@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
 )
 
 // Config configures a store. Zero fields have the documented defaults.
@@ -105,6 +106,7 @@ type engine struct {
 
 	readers *sql.DB // for ReadRows, with the settings of the application: its pool, or a second one for its DSN
 	writers *sql.DB // the same for WriteRows
+	edits   writes.EditForms
 	mariaDB bool
 
 	installation string // random id that the schema got when it was installed

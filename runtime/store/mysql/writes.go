@@ -17,6 +17,8 @@ var (
 	writeClaim  = declare("WriteClaim")
 	writeRead   = declare("WriteRead")
 	writeFinish = declare("WriteFinish")
+	editBegin   = declare("EditBegin")
+	editCommit  = declare("EditCommit")
 )
 
 // TxTypes returns *sql.Tx.
@@ -27,10 +29,18 @@ func (s *engine) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFo
 //
 // If several repeats wait for a transaction that rolls back, InnoDB lets one continue and reports a deadlock to the others. They try again.
 func (s *engine) WriteRows(ctx context.Context, rows store.RowsWrite) (written store.Written, err error) {
-	err = s.attempts(ctx, func() (err error) {
+	try := func() error {
 		written, err = s.tryWriteRows(ctx, rows)
 		return err
-	})
+	}
+	if rows.Edit == nil {
+		err = s.attempts(ctx, try)
+	} else {
+		s.edits.Of(rows.Edit).Retry(ctx, s.cfg.Limit, func(n int) bool {
+			k := classify(try())
+			return !errors.Is(err, store.ErrUnclear) && (k == retryable || k == broken && n < tries)
+		})
+	}
 	if err != nil {
 		return store.Written{}, writes.Translate(translate("write rows", err))
 	}
@@ -49,11 +59,15 @@ func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (store.
 	}
 	defer func() { _ = c.Close() }()
 	w := &work{session: &session{store: s, q: c, ctx: context.WithoutCancel(ctx), id: connectionOf(c)}}
-	written, err := w.writeOnce(c, rows)
-	if err != nil {
-		return store.Written{}, w.undoWrite(c, rows.Key, err)
+	begin, commit := writeBegin, writeCommit
+	if rows.Edit != nil {
+		begin, commit = editBegin, editCommit
 	}
-	if _, err := w.exec(writeCommit); err != nil {
+	written, err := w.writeOnce(c, begin, rows)
+	if err != nil {
+		return store.Written{}, w.undoWrite(c, commit, rows.Key, err)
+	}
+	if _, err := w.exec(commit); err != nil {
 		retire(c)
 		return store.Written{}, commitError(err)
 	}
@@ -62,8 +76,8 @@ func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (store.
 }
 
 // writeOnce begins the transaction and does all that comes before its commit.
-func (w *work) writeOnce(on *sql.Conn, rows store.RowsWrite) (none store.Written, err error) {
-	if _, err := w.exec(writeBegin); err != nil {
+func (w *work) writeOnce(on *sql.Conn, begin statement, rows store.RowsWrite) (none store.Written, err error) {
+	if _, err := w.exec(begin); err != nil {
 		return none, err
 	}
 	_, err = w.execInline(writeClaim, rows.Key, rows.Digest, w.store.offset.Load()+rows.Keep.Microseconds())
@@ -85,19 +99,31 @@ func (w *work) writeOnce(on *sql.Conn, rows store.RowsWrite) (none store.Written
 	if w.unseen.Load() {
 		err = writes.Unanswered(err)
 	}
-	if err != nil {
-		return none, err
-	}
-	if !ended {
+	if err == nil && !ended {
 		if n, err := w.execInline(writeFinish, call.Result, rows.Key); err != nil || n == 1 {
 			return call.Written(), err
 		}
 	}
-	return none, &store.ActionFailed{Cause: store.ErrActionEnded}
+	if err == nil {
+		err = &store.ActionFailed{Cause: store.ErrActionEnded}
+	}
+	if rows.Edit != nil {
+		w.noteHiddenDeadlock(rows.Key, err)
+	}
+	return none, err
+}
+
+// noteHiddenDeadlock marks the failure of a function as a conflict if the server has rolled its transaction back, and the key with it. An
+// edit meets deadlocks although it takes no lock, so its function may have replaced or ignored that error.
+func (w *work) noteHiddenDeadlock(key string, err error) {
+	if failed, ok := errors.AsType[*store.ActionFailed](err); ok && !failed.Conflict {
+		stored, found, err := w.first(writeRead, key) // a repeat may have stored it since, with a result
+		failed.Conflict = err == nil && (!found || !stored.null(1)) || classify(err) == retryable
+	}
 }
 
 // undoWrite rolls back after an error and returns that. It returns store.ErrWriteEnded instead if the function has committed the key.
-func (w *work) undoWrite(on *sql.Conn, key string, cause error) error {
+func (w *work) undoWrite(on *sql.Conn, commit statement, key string, cause error) error {
 	failed, ran := errors.AsType[*store.ActionFailed](cause)
 	if _, err := w.exec(rollbackWork); err != nil || retiring(cause) || ran && classify(failed.Cause) == notWritable {
 		retire(on)
@@ -108,7 +134,7 @@ func (w *work) undoWrite(on *sql.Conn, key string, cause error) error {
 			cause = store.ErrWriteEnded
 		}
 	}
-	if _, err := w.exec(writeCommit); err != nil {
+	if _, err := w.exec(commit); err != nil {
 		retire(on)
 	}
 	return cause

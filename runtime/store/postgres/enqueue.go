@@ -15,13 +15,16 @@ var databaseRead = declare("Database")
 // errOldSnapshot is the error of an enqueue that cannot read the row with which it conflicts, as under REPEATABLE READ. A new transaction can.
 var errOldSnapshot = fmt.Errorf("%w: another transaction has sent to the actor since this one began", store.ErrTransient)
 
-type transaction struct{ tx pgx.Tx }
+type transaction struct {
+	tx   pgx.Tx
+	edit *editTry // nil unless it is the transaction of an edit
+}
 
 func (transaction) Dialect() string { return "postgres" }
 
 // Tx lets TellTx join an application's transaction on the same database. From the enqueue to the end of the transaction that
 // actor is busy for other transactions. Other actors are not affected.
-func Tx(tx pgx.Tx) actors.Tx { return transaction{tx} }
+func Tx(tx pgx.Tx) actors.Tx { return transaction{tx: tx} }
 
 // EnqueueTx stores a message inside an application's transaction. It waits for any transaction that has locked the actor. The
 // error is actors.ErrForeignTransaction for a transaction of another database. Whatever the error, the transaction can
@@ -49,7 +52,7 @@ func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) 
 	case "42501": // insufficient_privilege
 		return fmt.Errorf("%w, or its role has no right on the store's tables: send the message before SET ROLE", actors.ErrForeignTransaction)
 	}
-	return translate("enqueue in a transaction", err)
+	return translate("enqueue in a transaction", t.edit.noteError(err))
 }
 
 func (s *engine) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {

@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/schema"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
 )
 
 // Config configures a store. Zero fields have the documented defaults.
@@ -110,6 +111,7 @@ type engine struct {
 	flushes    atomic.Int64 // under way
 	waitAgain  atomic.Int64 // until when, in nanoseconds, no flush waits for busy instances
 
+	edits        writes.EditForms
 	schemaHidden atomic.Bool // a function of WriteRows has switched to a role without USAGE on the schema
 
 	gatherer *bus.Gatherer

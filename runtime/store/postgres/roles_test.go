@@ -137,6 +137,26 @@ func TestWritesAndActionsMaySwitchTheRole(t *testing.T) {
 	}
 }
 
+func TestE7_EditMaySwitchTheRole(t *testing.T) {
+	for _, mode := range append([]string{"cache_statement"}, modes...) {
+		t.Run(mode, func(t *testing.T) {
+			a := openTenants(t, mode, nil)
+			for i, set := range []string{"SET LOCAL", "SET"} {
+				var level string
+				write := store.RowsWrite{Key: set, Keep: time.Hour, Edit: &store.Edit{Form: set}}
+				write.Write = func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error) {
+					err := a.addNote(ctx, forEnqueue, set)
+					return json.RawMessage("1"), errors.Join(err, tx.(pgx.Tx).QueryRow(ctx, "SHOW transaction_isolation").Scan(&level))
+				}
+				if _, err := a.WriteRows(t.Context(), write); err != nil || level != "repeatable read" {
+					t.Fatalf("%s ROLE: the level is %s: %v", set, level, err)
+				}
+				a.expect(t, i+1)
+			}
+		})
+	}
+}
+
 func TestEnqueueInAnOwnTransactionNamesAMissingRight(t *testing.T) {
 	a := openTenants(t, "cache_statement", nil)
 	err := pgx.BeginFunc(t.Context(), a.pool, func(tx pgx.Tx) error {

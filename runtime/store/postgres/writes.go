@@ -38,17 +38,31 @@ func (s *engine) TxTypes() []reflect.Type {
 // WriteRows implements store.RowWriter. After New it uses the application's pool. After Open it has a second pool with the same size and
 // settings, so that slow functions cannot delay actors. The key travels with BEGIN and the result with COMMIT, so they cost no round trip.
 func (s *engine) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
+	write := s.writeRows
+	if rows.Edit != nil {
+		write = s.writeEdit
+	}
+	written, err := write(ctx, rows)
+	if err != nil {
+		return store.Written{}, writes.Translate(translate("write rows", err))
+	}
+	return written, nil
+}
+
+func (s *engine) writeRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
 	for try := 1; ; try++ {
-		written, err := s.tryWriteRows(ctx, rows)
-		if err == nil {
-			return written, nil
-		}
-		lostRace := conflict(err) || actionError(err) == store.ConflictError || errors.Is(err, errKeyExpired) || errors.Is(err, errSchemaHidden)
-		if again := lostRace && try < writeTries || stale(err) && try == 1; !again || ctx.Err() != nil {
-			return store.Written{}, writes.Translate(translate("write rows", err))
+		written, err := s.tryWriteRows(ctx, rows, nil)
+		if !mayPassNextTime(err, try) || try == writeTries || ctx.Err() != nil {
+			return written, err
 		}
 		sleep(ctx, rand.N(time.Millisecond<<try))
 	}
+}
+
+// mayPassNextTime reports whether a try of WriteRows has failed for a reason that the next one may not meet.
+func mayPassNextTime(err error, try int) bool {
+	return conflict(err) || actionError(err) == store.ConflictError || errors.Is(err, errKeyExpired) || errors.Is(err, errSchemaHidden) ||
+		stale(err) && try == 1
 }
 
 var (
@@ -61,11 +75,12 @@ type rowsWrite struct {
 	store.RowsWrite
 	pipe *pipe
 	conn *stdlib.Conn
+	edit *editTry // nil unless the write is an edit
 	// returned is not nil if the function still has the connection, and is closed when the function returns.
 	returned <-chan struct{}
 }
 
-func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none store.Written, err error) {
+func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite, edit *editTry) (none store.Written, err error) {
 	conn, err := s.rowWriter(ctx)
 	if err != nil {
 		return none, err
@@ -80,14 +95,15 @@ func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none s
 		_ = conn.Close()
 		return none, err
 	}
-	w := &rowsWrite{RowsWrite: rows, conn: conn, pipe: &pipe{to: tx.working, ctx: limited, store: s, inAppTx: true}}
+	w := &rowsWrite{RowsWrite: rows, conn: conn, edit: edit, pipe: &pipe{to: tx.working, ctx: limited, store: s, inAppTx: true}}
 	defer func() {
 		stopWatching() // before another caller can get the connection
 		w.release(err)
 	}()
 	claimed := 0
-	w.pipe.add(writeBegin, nil)
+	w.pipe.add(edit.begin(), nil)
 	w.pipe.counted(writeClaim, &claimed, w.Key, w.Digest, s.offset.Load()+w.Keep.Microseconds())
+	edit.lockPath(w.pipe)
 	session := w.pipe.identify()
 	if err := w.pipe.sync(); err != nil {
 		return none, err
@@ -98,6 +114,9 @@ func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none s
 	call, err := w.call(tx, session)
 	if unseen.Load() {
 		err = writes.Unanswered(err)
+	}
+	if w.returned == nil {
+		err = edit.judge(err)
 	}
 	if err != nil {
 		return none, w.undo(err)
@@ -130,17 +149,17 @@ func (w *rowsWrite) call(tx *writeTx, session *lentSession) (*writes.Call, error
 	limit := w.pipe.store.cfg.WriteLimit
 	limited, cancel := context.WithTimeoutCause(w.pipe.ctx, limit, &store.WriteLimit{Limit: limit})
 	defer cancel()
-	var given any = tx
+	var given any = w.edit.watchTx(tx)
 	var loan *lend.Loan
 	if w.SQL {
 		var err error
-		if loan, err = lend.Open(limited, w.conn); err != nil {
+		if loan, err = lend.Open(limited, w.edit.watchConn(w.conn)); err != nil {
 			return nil, err
 		}
 		given = loan.Tx()
 	}
 	call := &writes.Call{Write: w.RowsWrite, Unwrap: func(actors.Tx) any { return given }}
-	returned, err := writes.ActAndWatch(limited, call, Tx(tx), actionError, session)
+	returned, err := writes.ActAndWatch(limited, call, transaction{tx, w.edit}, actionError, session)
 	ended := tx.close()
 	if loan != nil {
 		ended = loan.Close() || ended
@@ -177,17 +196,21 @@ func unavailable(err error) bool {
 func (w *rowsWrite) commit(call *writes.Call) error {
 	schemaHidden := &w.pipe.store.schemaHidden
 	takesRoleFirst := schemaHidden.Load()
+	w.edit.runDeferredTriggers(w.pipe)
 	w.pipe.add(roleTake, nil)
 	if takesRoleFirst {
 		if err := w.pipe.sync(); err != nil {
 			return err
 		}
 	}
+	w.edit.checkLevel(w.pipe)
 	w.pipe.exec(writeFinish, w.Key, string(call.Result))
 	w.pipe.add(roleReturn, nil)
 	switch err := w.pipe.end(); {
 	case errors.Is(err, store.ErrUnclear):
 		return err
+	case isWrongLevel(err):
+		return errWrongLevel
 	case deniedAtParse(err) && !takesRoleFirst:
 		schemaHidden.Store(true)
 		return errSchemaHidden

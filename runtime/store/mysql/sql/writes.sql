@@ -6,6 +6,17 @@ SET @lockstep_autocommit = @@SESSION.autocommit, SESSION autocommit = 0
 -- Commits, which changing autocommit from 0 to 1 does, and restores the application's setting (S1).
 SET /* COMMIT */ SESSION autocommit = 0, SESSION autocommit = 1, SESSION autocommit = @lockstep_autocommit
 
+-- name: EditBegin
+-- Does the same as WriteBegin at the level SERIALIZABLE, at which reads lock their rows and see the newest ones (E7). It first commits a
+-- transaction that the application has left open, which would keep its level. SET TRANSACTION would cost a round trip.
+SET @lockstep_autocommit = @@SESSION.autocommit, @lockstep_edit_isolation = @@SESSION.transaction_isolation,
+	SESSION autocommit = 1, SESSION transaction_isolation = 'SERIALIZABLE', SESSION autocommit = 0
+
+-- name: EditCommit
+-- Does the same as WriteCommit, and restores the application's level (E7).
+SET /* COMMIT */ SESSION autocommit = 0, SESSION autocommit = 1,
+	SESSION transaction_isolation = @lockstep_edit_isolation, SESSION autocommit = @lockstep_autocommit
+
 -- name: WriteClaim
 -- Stores a key without a result, and fails if it exists. It waits for a transaction that has stored the same key (S1).
 INSERT INTO lockstep_writes (id, digest, expires_at)
