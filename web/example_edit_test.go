@@ -18,7 +18,7 @@ var EditSupplier = views.DefineForm[actors.Edit[Supplier]]("edit_supplier")
 
 func ExampleAnswer_editable() {
 	withExampleLive(func(live *web.Live) {
-		stored := Supplier{Name: "Ada", Email: "ada@old.example"} // a program would lock its row in a web.Write
+		stored := Supplier{Name: "Ada", Email: "ada@old.example"} // a program would read its row in a web.Write
 		save := web.Handle(live, EditSupplier, func(_ http.ResponseWriter, _ *http.Request, edit actors.Edit[Supplier]) (Supplier, error) {
 			err := edit.Apply(&stored)
 			return stored, err

@@ -168,10 +168,9 @@ func (in TicketInput) Validate(p *actors.Problems) {
 
 // saveTicket stores the fields that the agent has changed. If another agent has changed one of them too, it stores nothing.
 func saveTicket(r *http.Request, tx *sql.Tx, edit actors.Edit[TicketInput]) error {
-	// This reads and locks the row like SELECT … FOR UPDATE, which SQLite does not have.
-	const lock = `UPDATE tickets SET subject = subject WHERE id = $1 RETURNING subject, priority`
+	const read = `SELECT subject, priority FROM tickets WHERE id = $1`
 	var ticket TicketInput
-	err := tx.QueryRowContext(r.Context(), lock, ticketOf(r)).Scan(&ticket.Subject, &ticket.Priority)
+	err := tx.QueryRowContext(r.Context(), read, ticketOf(r)).Scan(&ticket.Subject, &ticket.Priority)
 	if errors.Is(err, sql.ErrNoRows) {
 		return errChanged
 	}

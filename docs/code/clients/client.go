@@ -42,7 +42,10 @@ func (c Client) Validate(p *actors.Problems) {
 var EditClient = views.DefineForm[actors.Edit[Client]]("edit_client")
 
 func saveClient(r *http.Request, tx *sql.Tx, edit actors.Edit[Client]) error {
-	client, err := lockClient(r.Context(), tx, r.PathValue("id"))
+	client, err := readClient(r.Context(), tx, r.PathValue("id"))
+	if errors.Is(err, sql.ErrNoRows) {
+		return actors.Reject("gone", "This client has been deleted.")
+	}
 	if err != nil {
 		return err
 	}
@@ -63,17 +66,6 @@ func checkRights(r *http.Request, edit *actors.Edit[Client]) error {
 	return nil
 }
 
-const selectClient = `SELECT id, name, email, country, edited_by FROM clients WHERE id = $1`
-
-// lockClient reads a client, and makes other writers of its row wait until the transaction ends.
-func lockClient(ctx context.Context, tx *sql.Tx, id string) (Client, error) {
-	client, err := scanClient(tx.QueryRowContext(ctx, selectClient+` FOR UPDATE`, id))
-	if errors.Is(err, sql.ErrNoRows) {
-		return client, actors.Reject("gone", "This client has been deleted.")
-	}
-	return client, err
-}
-
 func updateClient(ctx context.Context, tx *sql.Tx, c Client) error {
 	const update = `UPDATE clients SET name = $2, email = $3, country = $4, edited_by = $5, version = version + 1 WHERE id = $1`
 	_, err := tx.ExecContext(ctx, update, c.ID, c.Name, c.Email, c.Country, c.EditedBy)
@@ -84,10 +76,8 @@ func updateClient(ctx context.Context, tx *sql.Tx, c Client) error {
 var Stored = livequery.New("client", readClient, "clients")
 
 func readClient(ctx context.Context, tx *sql.Tx, id string) (Client, error) {
-	return scanClient(tx.QueryRowContext(ctx, selectClient, id))
-}
-
-func scanClient(row *sql.Row) (c Client, err error) {
-	err = row.Scan(&c.ID, &c.Name, &c.Email, &c.Country, &c.EditedBy)
+	const query = `SELECT id, name, email, country, edited_by FROM clients WHERE id = $1`
+	var c Client
+	err := tx.QueryRowContext(ctx, query, id).Scan(&c.ID, &c.Name, &c.Email, &c.Country, &c.EditedBy)
 	return c, err
 }

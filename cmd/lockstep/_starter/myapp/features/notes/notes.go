@@ -183,13 +183,7 @@ func insertNote(r *http.Request, tx *sql.Tx, in Note) error {
 // updateNote stores the fields that the user has changed. If one was changed in another window too, the form shows both values.
 func updateNote(r *http.Request, tx *sql.Tx, edit actors.Edit[Note]) error {
 	ctx := r.Context()
-	key := noteKeyOf(r)
-
-	// This locks the row until the commit. SQLite has no SELECT ... FOR UPDATE.
-	if _, err := tx.ExecContext(ctx, `UPDATE notes SET created = created WHERE owner = $1 AND id = $2`, key.Owner, key.ID); err != nil {
-		return err
-	}
-	note, err := readNote(ctx, tx, key)
+	note, err := readNote(ctx, tx, noteKeyOf(r))
 	if errors.Is(err, sql.ErrNoRows) {
 		return web.Fail(http.StatusNotFound, "no_note", "This note was deleted.")
 	}
