@@ -13,7 +13,6 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
@@ -175,30 +174,6 @@ func TestQ12_PagesAreCurrentSoonAfterTheDatabaseReturns(t *testing.T) {
 		pass(2 * time.Second)
 		wantText(t, p, "paid")
 		wantScope(t, p, "connected")
-	})
-}
-
-func TestQ14_WithoutTriggersPagesFollowByEveryUntilAMigrationAddsThem(t *testing.T) {
-	onAllDatabases(t, func(t *testing.T, db *database) {
-		a := db.startConfig(runtime.Config{Policy: actors.InsecureAllowAll()})
-		a.wantLog("has no triggers", "table=orders", "TRIGGER")
-		p := a.open(card(1))
-		db.exec("UPDATE orders SET status = 'paid'")
-		pass(50 * time.Second)
-		wantText(t, p, "open")
-		pass(10 * time.Second)
-		wantText(t, p, "paid")
-
-		missing, err := a.store.MissingTriggers(t.Context(), []store.Table{{Name: "orders"}})
-		must(t, err)
-		for _, trigger := range missing {
-			for _, statement := range trigger.Statements {
-				db.exec("%s", statement)
-			}
-		}
-		db.exec("UPDATE orders SET status = 'sent'")
-		pass(2 * time.Second)
-		wantText(t, p, "sent")
 	})
 }
 

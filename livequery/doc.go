@@ -16,8 +16,8 @@
 //	}
 //
 // When any program changes one of the tables, each process calls the function once for each value of the parameters that its pages show,
-// and sends them the HTML that differs. Triggers count the changes: see runtime.Config.InstallTriggers. A form writes the tables with
-// web.WriteCommand. docs/guide/live-queries.md is the guide.
+// and sends them the HTML that differs. Triggers count the changes: see runtime.Config.InstallTriggers. Without them, the query is
+// polled. A form writes the tables with web.WriteCommand. docs/guide/live-queries.md is the guide.
 //
 // # Access
 //
@@ -43,6 +43,13 @@
 // KILL over another connection of the same account, which needs no right. One slow query delays no other if the pool allows at least two
 // reads at a time, but several slow ones can. A page that uses long polling waits for its slowest query when it subscribes. A SQLite
 // database in memory has one connection, so actors wait while a live query reads.
+//
+// # Connections
+//
+// QueryConnections in the Config of the store limits the reads of a process. One query uses at most three quarters of them. Its reads for
+// open pages use at most half, so a page that loads does not wait behind thousands of them. One value of the parameters has one read at a
+// time, and one page reads at most 8 of its lazy Objects at a time. Further reads wait in the order of their arrival, but after a change
+// those go first that were quick last time. The first wait of a second is logged.
 //
 // # Triggers
 //

@@ -42,7 +42,11 @@ func TestQ13_UnlistedTableFailsEveryReadInTests(t *testing.T) {
 			}
 			return selectOrders(ctx, tx, "1 = 1")
 		}, "orders")
-		a := db.start(forgetful)
+		withoutTables := livequery.New("without_tables", func(ctx context.Context, tx *sql.Tx, _ int) ([]order, error) {
+			return selectOrders(ctx, tx, "1 = 1")
+		})
+		a := db.start(forgetful, withoutTables)
+		a.wantStatus(object(withoutTables.With(0), templ.NopComponent), http.StatusInternalServerError)
 		a.wantStatus(object(forgetful.With(false), templ.NopComponent), http.StatusOK)
 		a.wantStatus(object(forgetful.With(true), templ.NopComponent), http.StatusInternalServerError)
 		a.wantLog("live query forgetful", "customers", "livequery.New")

@@ -109,11 +109,13 @@ type Counters struct {
 
 // RowsRead is one read of a live query.
 type RowsRead struct {
-	Counters   []string // names, from CountersOf
-	FindTables bool     // fill RowsResult.Tables (Q13)
-	SQL        bool     // Read needs a *sql.Tx on PostgreSQL too
+	Counters []string // names, from CountersOf
+	SQL      bool     // Read needs a *sql.Tx on PostgreSQL too
 	// Read gets a pgx.Tx on PostgreSQL and a *sql.Tx otherwise. It is called at most once, and must not panic or keep tx.
 	Read func(ctx context.Context, tx any) error
+	// FindTables is called if Read has succeeded, with the texts of its statements. It reports whether to fill RowsResult.Tables (Q13).
+	// It may be nil.
+	FindTables func(texts []string) bool
 }
 
 // RowsResult is the result of ReadRows.

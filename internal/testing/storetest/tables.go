@@ -148,7 +148,8 @@ func (s *Schema) Reads(tables string, listed []string, query string, args ...any
 		}
 		return rows.Close()
 	}
-	result, err := s.Store.ReadRows(s.Context(), store.RowsRead{Counters: listed, FindTables: true, SQL: true, Read: read})
+	hasQuery := func(texts []string) bool { return len(texts) == 1 && texts[0] == query }
+	result, err := s.Store.ReadRows(s.Context(), store.RowsRead{Counters: listed, FindTables: hasQuery, SQL: true, Read: read})
 	if err != nil || strings.Join(result.Tables, " ") != tables {
 		s.Errorf("%s: found %q, %v, want %q", query, result.Tables, err, tables)
 	}

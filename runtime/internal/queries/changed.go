@@ -36,7 +36,7 @@ func (e *Engine) counted(of []actors.Address) (results map[actors.Address]*resul
 	results = map[actors.Address]*result{}
 	for _, a := range of {
 		r := e.results[a]
-		if r != nil && r.snapshot.Digest != "" && len(r.watches) > 0 && !r.lacksTriggers() {
+		if r != nil && r.snapshot.Digest != "" && len(r.watches) > 0 && !r.isUncounted() {
 			results[a], names = r, append(names, counterNames(r.watches)...)
 		}
 	}

@@ -7,6 +7,9 @@
 // results, one statement polls all counters, and a second one asks which keys the changed counters have counted (poll.go). Each counter
 // knows its results by their keys, so a poll visits only those that it concerns (counters.go).
 //
+// Reads are checked for tables that their query does not list (unlisted.go), and listed tables for their triggers (triggers.go). A result
+// whose changes may not be counted is read again by the clock (uncounted.go).
+//
 // A result gets a new revision if its content has changed. The revision is the time of that read, not the sum: rows can also change
 // without being counted, and equal revisions must mean equal rows.
 //
@@ -38,8 +41,8 @@ type Config struct {
 	InstallTriggers bool
 	// Principals and Sessions are the tables for FollowIdentity, each with its key. Both may be zero.
 	Principals, Sessions store.Table
-	// Strict checks every read for tables that its query does not list, and fails the read if there is one. Otherwise a sample of the
-	// reads is checked, and the mistake is reported.
+	// Strict checks every read for tables that its query does not list, and fails the read if there is one. Otherwise some of the
+	// reads are checked, and the query is polled.
 	Strict bool
 }
 
@@ -57,12 +60,15 @@ type Engine struct {
 	alarms   *alarms.Queue[*result]
 	pollNow  chan struct{} // see Written
 
+	uncountedSlot slotQueue // for the polls of all uncounted results
+
 	recommended map[string]bool // the tables for which the log has recommended a key; only the polling goroutine uses it
 
 	mu           sync.Mutex // also guards the fields of results and queries that say so
 	results      map[actors.Address]*result
 	counters     map[string]*counter  // that the results watch, by name
 	fresh        map[*result]struct{} // results for the next poll to visit: their read has ended since the last poll began
+	uncounted    map[*result]bool     // see result.isUncounted
 	followed     int                  // results with followers
 	watching     int                  // of those, the results with counters, and the calls of FollowIdentity
 	setbacks     int64                // calls of distrustReads
@@ -77,6 +83,7 @@ func New(cfg Config) *Engine {
 	e := &Engine{
 		cfg: cfg, triggers: newTriggers(), pollNow: make(chan struct{}, 1), recommended: map[string]bool{},
 		results: map[actors.Address]*result{}, counters: map[string]*counter{}, fresh: map[*result]struct{}{},
+		uncounted: map[*result]bool{}, uncountedSlot: slotQueue{free: 1},
 	}
 	e.alarms = alarms.New(e.wakeUp)
 	e.identity = newIdentityTables(cfg)
@@ -189,8 +196,8 @@ func (e *Engine) request(a actors.Address, urgent bool) (*sharedRead, error) {
 }
 
 // Follow keeps a result current until stop is called. It calls receive with each new snapshot, in order, and at once with the last one if
-// there is one. The first read needs a call of Read. It calls failing at once and after each read, with whether the last read has failed.
-// Both must return quickly and must not call the engine.
+// there is one. The first read needs a call of Read. It calls failing at once and after each read, with whether the last read has failed
+// or a poll is overdue. Both must return quickly and must not call the engine.
 func (e *Engine) Follow(a actors.Address, receive func(actors.Snapshot), failing func(bool)) (stop func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -203,7 +210,7 @@ func (e *Engine) Follow(a actors.Address, receive func(actors.Snapshot), failing
 	if len(r.watches) > 0 {
 		e.startPolling()
 	}
-	if r.query.hasRuleTables() {
+	if slices.ContainsFunc(r.query.tables, hasTrigger) {
 		e.checkTriggersAfterIdle()
 	}
 	return sync.OnceFunc(func() {

@@ -1,7 +1,6 @@
 package queries
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -26,14 +25,14 @@ func (e *Engine) Finding(a actors.Address) pagereport.Finding {
 	if r == nil {
 		return pagereport.Finding{}
 	}
-	next := time.Until(r.due)
 	if r.err != nil {
-		return pagereport.Finding{Cause: pagereport.Unreadable, Reason: pagereport.ErrorKind(r.err), Next: max(next, 0)}
+		return pagereport.Finding{Cause: pagereport.Unreadable, Reason: pagereport.ErrorKind(r.err), Next: max(time.Until(r.due), 0)}
 	}
-	for _, table := range r.query.LiveQuery.Tables {
-		if slices.Contains(e.triggers.missing, table) {
-			return pagereport.Finding{Cause: pagereport.NotNotified, Reason: table, Next: max(next, 0)}
+	if r.overdue {
+		if table := e.uncountedTable(r.query); table != "" {
+			return pagereport.Finding{Cause: pagereport.NotNotified, Reason: table}
 		}
+		return pagereport.Finding{Cause: pagereport.Rendering, For: time.Since(r.began)}
 	}
 	if slow := (pagereport.Finding{Cause: pagereport.Rendering, For: time.Since(r.began)}); r.reading && slow.Behind() {
 		return slow

@@ -34,7 +34,7 @@ type polledCounter struct {
 }
 
 // Written reports that a process has committed changes to the application's tables. The counters are polled at once, unless writes are too
-// frequent, and results whose tables have no triggers are read. A slow result still pauses between two reads.
+// frequent, and uncounted results are read. A slow result still pauses between two reads.
 func (e *Engine) Written() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -47,10 +47,10 @@ func (e *Engine) MayLackWrite(a actors.Address) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	r := e.results[a]
-	if r == nil || len(r.watches) == 0 || r.writes == e.writes {
+	if r == nil || r.writes == e.writes {
 		return false
 	}
-	return e.seenWrites != e.writes || r.isBehind() || r.lacksTriggers()
+	return r.isUncounted() || len(r.watches) > 0 && (e.seenWrites != e.writes || r.isBehind())
 }
 
 // startPolling starts the goroutine that polls, unless it runs. e.mu is held.
@@ -200,7 +200,9 @@ func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
 	}
 	if e.seenWrites != p.writes {
 		e.seenWrites = p.writes
-		e.visitUncounted(p)
+		for r := range e.uncounted { // any write may have changed them
+			p.visit[r] = struct{}{}
+		}
 	}
 	found = causes{}
 	for r := range p.visit {
@@ -208,26 +210,13 @@ func (e *Engine) compare(p *round) (found causes, cost time.Duration) {
 			r.forgetSums()
 		}
 		r.pollRights()
-		mayLackChange := r.isBehind() || r.lacksTriggers() && r.writes < p.writes
+		mayLackChange := r.isBehind() || r.isUncounted() && r.writes < p.writes
 		if mayLackChange && !r.reading && r.failures == 0 && r.readBy(r.pauseEnd) && len(r.followers) > 0 {
 			found.add(r)
 			cost += r.took
 		}
 	}
 	return found, cost
-}
-
-// visitUncounted adds the results to a poll that have a table without triggers, because any write may have changed it. e.mu is held.
-func (e *Engine) visitUncounted(p *round) {
-	for _, table := range e.triggers.missing {
-		if c := e.counters[table]; c != nil { // all results of a table watch the counter with its name
-			for _, w := range c.watches[""] {
-				if w.result != nil {
-					p.visit[w.result] = struct{}{}
-				}
-			}
-		}
-	}
 }
 
 // retryFailed ends the wait of results whose last read has failed, because the database answers again.

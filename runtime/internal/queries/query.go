@@ -1,6 +1,7 @@
 package queries
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,11 +27,13 @@ type Query struct {
 	groupSlots, querySlots chan struct{}
 	backgroundSlots        slotQueue
 
-	tableChecks tableChecks
-	slowLogged  atomic.Bool
-	waitLogged  atomic.Bool
+	tableChecks   tableChecks
+	slowLogged    atomic.Bool
+	waitLogged    atomic.Bool
+	overdueLogged atomic.Bool
 
 	// Guarded by Engine.mu.
+	unlisted      []string // tables that its reads have used, sorted
 	status        Status
 	failureLogged time.Time
 	failedReads   int       // since the last one that succeeded
@@ -74,6 +77,9 @@ func (q *Query) keys(parameters any) (keys []string, err error) {
 	}
 	return keys, nil
 }
+
+// every returns the time after which a result is read again without a change.
+func (q *Query) every() time.Duration { return cmp.Or(q.LiveQuery.Every, time.Minute) }
 
 func (q *Query) hasRuleTables() bool { return len(q.LiveQuery.RuleTables) > 0 }
 
@@ -121,6 +127,7 @@ type Status struct {
 	Name            string
 	Tables          []string
 	WithoutTriggers []string
+	Unlisted        []string
 	Open            int
 	Reads, Failures int64
 	LastDuration    time.Duration
@@ -149,10 +156,10 @@ func (e *Engine) Status() (list []Status) {
 	defer e.mu.Unlock()
 	for _, q := range e.sorted() {
 		s := q.status
-		s.Name, s.Tables = q.Name, slices.Clone(q.LiveQuery.Tables)
-		for _, table := range s.Tables {
-			if slices.Contains(e.triggers.missing, table) {
-				s.WithoutTriggers = append(s.WithoutTriggers, table)
+		s.Name, s.Tables, s.Unlisted = q.Name, slices.Clone(q.LiveQuery.Tables), slices.Clone(q.unlisted)
+		for _, table := range q.tables {
+			if slices.Contains(e.triggers.missing, table.Name) && !e.triggers.counted[table] {
+				s.WithoutTriggers = append(s.WithoutTriggers, table.Name)
 			}
 		}
 		list = append(list, s)

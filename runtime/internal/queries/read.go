@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -32,6 +31,7 @@ type reading struct {
 
 	watches      []*watch // of the result when the read began
 	countedSince int      // see rights.countedSince
+	uncounted    bool     // its query was uncounted when the read began, or the check of its tables has failed
 }
 
 // readRows calls the function of a result's query.
@@ -47,7 +47,7 @@ func (e *Engine) readRows(r *result) reading {
 	began := time.Now()
 	var got reading
 	e.mu.Lock()
-	got.watches, got.countedSince = r.watches, q.ruleCountedSince
+	got.watches, got.countedSince, got.uncounted = r.watches, q.ruleCountedSince, e.uncountedTable(q) != ""
 	e.mu.Unlock()
 	counters, err := read(ctx, r, &got)
 	got.sums, got.at, got.took = counters.Sums, counters.Now, time.Since(began)
@@ -64,22 +64,34 @@ func (e *Engine) readRows(r *result) reading {
 	return got
 }
 
-// readTables reads rows and counters in one transaction. A query that lists no table with a trigger is not checked for others: it relies
-// on Every or on MarkChanged.
+// readTables reads rows and counters in one transaction, and checks which tables the read has used if that is due.
 func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store.Counters, error) {
 	q := r.query
-	check := e.cfg.Strict || mistake.UnderDev() || q.tableChecks.take()
-	found, err := e.cfg.Store.ReadRows(ctx, store.RowsRead{
-		Counters: counterNames(got.watches), FindTables: check && slices.ContainsFunc(q.tables, hasTrigger), SQL: q.LiveQuery.SQL,
+	var checked []string // the statements of the read, if it has succeeded and is checked
+	read := store.RowsRead{
+		Counters: counterNames(got.watches), SQL: q.LiveQuery.SQL,
 		Read: func(ctx context.Context, tx any) error {
 			return cmp.Or(r.callFunction(ctx, tx, got), ctx.Err()) // a function that ignores rows.Err has returned only some rows
 		},
-	})
-	if err != nil && got.rows != nil && !e.cfg.Strict && ctx.Err() == nil { // only the check has failed
-		if !q.tableChecks.failureLogged.Swap(true) {
-			e.cfg.Logger.Warn("could not check which tables a live query reads", "query", q.Name, "error", err)
+	}
+	if q.needsChecks() {
+		read.FindTables = func(texts []string) bool {
+			if len(texts) > 0 && (e.cfg.Strict || mistake.UnderDev() || q.tableChecks.take(texts)) {
+				checked = texts
+			}
+			return checked != nil
 		}
-	} else if err != nil {
+	}
+	found, err := e.cfg.Store.ReadRows(ctx, read)
+	switch {
+	case err == nil:
+		q.tableChecks.remember(checked)
+	case checked != nil && !e.cfg.Strict && ctx.Err() == nil: // only the check has failed
+		got.uncounted = true
+		if !q.tableChecks.failureLogged.Swap(true) {
+			e.cfg.Logger.Warn("could not check which tables a live query reads, so it is polled until a check succeeds", "query", q.Name, "error", err)
+		}
+	default:
 		return store.Counters{}, err
 	}
 	e.warnAboutTenant(q, found.WithoutTenant)

@@ -63,6 +63,8 @@ type result struct {
 	err           error           // of the last read
 	pauseEnd      time.Time       // a counted change causes no read before this time
 	due           time.Time       // of the next read for followers; zero before the first read
+	deadline      time.Time       // for the end of that read; zero unless the result is uncounted and its last read has succeeded
+	overdue       bool            // a read has missed its deadline, and none has met one since
 }
 
 type follower struct {
@@ -99,6 +101,7 @@ const (
 	sleep step = iota
 	readForCallers
 	readForFollowers
+	readUncounted // for followers, although no change was counted
 	end
 )
 
@@ -117,40 +120,47 @@ func (r *result) wakeUp() {
 // run reads the result as long as that is due. A result that waits has no goroutine, whose stack would be larger than most rows.
 func (r *result) run() {
 	for {
-		switch r.nextStep() {
-		case sleep, end:
+		next, deadline := r.nextStep()
+		if next == sleep || next == end {
 			return
-		case readForCallers:
-			r.read()
-		case readForFollowers:
-			t := r.query.backgroundSlots.enter(r.took) // only this goroutine writes took
-			if r.awaitSlot(t) {
-				r.read()
-			}
-			r.query.backgroundSlots.leave(t)
 		}
+		stop := r.watchDeadline(deadline)
+		switch next {
+		case readForFollowers:
+			r.readInTurn(&r.query.backgroundSlots, r.query.watchWait(r.engine.cfg.Logger))
+		case readUncounted:
+			r.readInTurn(&r.engine.uncountedSlot, func() {}) // more connections would not shorten this wait
+		default:
+			r.read()
+		}
+		stop()
 	}
 }
 
-// awaitSlot waits until the result may be read for its followers. It returns false if the result must plan again.
-func (r *result) awaitSlot(t *ticket) bool {
-	defer r.query.watchWait(r.engine.cfg.Logger)()
+// readInTurn reads the result once a queue admits it, unless the result must plan again before. It calls waited when the wait has ended.
+func (r *result) readInTurn(queue *slotQueue, waited func()) {
+	t := queue.enter(r.took) // only this goroutine writes took
+	defer queue.leave(t)
+	admitted := false
 	select {
 	case <-t.admitted:
-		return true
+		admitted = true
 	case <-r.wake: // a caller does not wait behind the other results
 	case <-r.engine.ctx.Done():
 	}
-	return false
+	waited()
+	if admitted {
+		r.read()
+	}
 }
 
-// nextStep returns what the goroutine does next. Before it sleeps, it sets the alarm.
-func (r *result) nextStep() step {
+// nextStep returns what the goroutine does next, and the deadline of a read. Before it sleeps, it sets the alarm.
+func (r *result) nextStep() (next step, deadline time.Time) {
 	e := r.engine
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.ctx.Err() != nil {
-		return end
+		return end, time.Time{}
 	}
 	select {
 	case <-r.wake: // this plan serves it
@@ -161,7 +171,7 @@ func (r *result) nextStep() step {
 		r.awake = false
 		e.alarms.Set(&r.alarm, r, until)
 	}
-	return next
+	return next, r.deadline
 }
 
 // plan returns the next step, and until when to sleep. If the step is end, the result was removed from the engine. engine.mu is held.
@@ -173,9 +183,11 @@ func (r *result) plan() (next step, until time.Time) {
 	case r.hasCallers():
 		return readForCallers, now
 	case followed && r.due.IsZero():
-		return sleep, now.Add(r.query.LiveQuery.Every)
+		return sleep, now.Add(r.query.every())
 	case followed && r.due.After(now):
 		return sleep, r.due
+	case followed && r.isUncounted() && !r.isBehind():
+		return readUncounted, now
 	case followed:
 		return readForFollowers, now
 	case now.Sub(r.lastUsed) < keepUnused && len(e.results)-e.followed <= maxUnused:
@@ -183,6 +195,7 @@ func (r *result) plan() (next step, until time.Time) {
 	}
 	delete(e.results, r.address)
 	delete(e.fresh, r)
+	delete(e.uncounted, r)
 	r.unwatchTables()
 	return end, now
 }
@@ -205,9 +218,9 @@ func (r *result) read() {
 		return
 	}
 	defer close(shared.done)
-	overdue := time.AfterFunc(readTimeout+time.Second, r.reportOverdue)
+	stuck := time.AfterFunc(readTimeout+time.Second, r.reportStuck)
 	got := e.readRows(r)
-	overdue.Stop()
+	stuck.Stop()
 	if e.ctx.Err() != nil {
 		shared.err = actors.ErrClosed
 		return
@@ -243,6 +256,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 			r.due = now.Add(min(firstRetry<<min(r.failures, 10), lastRetry))
 			r.failures++
 		}
+		r.deadline, r.overdue = time.Time{}, false
 		r.reportFailing()
 		shared.err, r.lastError, r.shortPauseEnd = got.err, got.err, now.Add(firstRetry)
 		return shared.callers == 0 && r.query.mayLogFailure(now)
@@ -250,8 +264,8 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 	pause := max(minPause, pauseFactor*got.ran)
 	r.failures, r.pauseEnd = 0, now.Add(pause-minPause)
 	r.shortPauseEnd = now.Add(min(pause, time.Second))
-	r.due = now.Add(max(pause, r.interval()-got.took))
 	r.writes, r.took = shared.writes, got.took
+	r.planNextRead(now, pause, got)
 	for _, w := range got.watches {
 		w.has = got.sums[w.counter.name]
 	}
@@ -273,7 +287,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 // interval returns the time until the next read without a change. It is shorter than Every by a random part, which grows with the number
 // of results. After a deploy or a change of a shared table, they are all read together, and would otherwise stay together. engine.mu is held.
 func (r *result) interval() time.Duration {
-	every := r.query.LiveQuery.Every
+	every := r.query.every()
 	return every - rand.N(min(every/4, time.Duration(len(r.engine.results)/resultsPerSecond)*time.Second)+1)
 }
 
@@ -287,15 +301,15 @@ func (r *result) publish(rows *untyped.Rows, at time.Time, now rights) {
 	}
 }
 
-// reportFailing tells the followers whether the last read has failed. engine.mu is held.
+// reportFailing tells the followers whether the last read has failed, or a poll is overdue. engine.mu is held.
 func (r *result) reportFailing() {
 	for _, f := range r.followers {
-		f.failing(r.failures > 0)
+		f.failing(r.failures > 0 || r.overdue)
 	}
 }
 
-// reportOverdue tells the followers that a read has not returned at its time limit. A function or a driver may ignore its context.
-func (r *result) reportOverdue() {
+// reportStuck tells the followers that a read has not returned at its time limit. A function or a driver may ignore its context.
+func (r *result) reportStuck() {
 	r.engine.mu.Lock()
 	defer r.engine.mu.Unlock()
 	if r.reading && time.Since(r.began) > readTimeout {
@@ -345,23 +359,19 @@ func (r *result) readBy(at time.Time) bool {
 	return true
 }
 
-// lacksTriggers reports whether a table of the result can change without being counted. engine.mu is held.
-func (r *result) lacksTriggers() bool {
-	return slices.ContainsFunc(r.engine.triggers.missing, func(table string) bool { return slices.Contains(r.query.LiveQuery.Tables, table) })
-}
-
 // addFollower adds a follower and gives it the last snapshot. engine.mu is held.
 func (r *result) addFollower(f *follower) {
 	if r.followers = append(r.followers, f); len(r.followers) == 1 {
 		r.engine.followed++
 		r.engine.watching += min(len(r.watches), 1)
 		r.query.status.Open++
+		r.extendDeadline()
 		r.wakeUp()
 	}
 	if r.snapshot.Digest != "" {
 		f.receive(r.snapshot)
 	}
-	f.failing(r.failures > 0)
+	f.failing(r.failures > 0 || r.overdue)
 }
 
 // removeFollower is the reverse of addFollower. engine.mu is held.

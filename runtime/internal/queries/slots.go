@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// slotQueue limits the reads for the followers of a query. One change makes many of them due at once. A free slot goes to the read that
+// slotQueue limits reads for followers. One change makes many of them due at once. A free slot goes to the read that
 // would have ended first if none had to wait. So few pages wait for a slow read, and a slow read is overtaken only by those that arrive
 // within its own duration.
 type slotQueue struct {

@@ -2,6 +2,7 @@ package queries
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -18,14 +19,15 @@ const (
 
 // triggers is what an engine knows about the triggers of its tables.
 type triggers struct {
-	needed   chan struct{} // receives when a query with tables was added
-	late     chan struct{} // holds one value for the first read, which closes it
-	missing  []string      // tables, at the last check; guarded by Engine.mu
-	exact    []store.Table // those that had the triggers for exact keys; guarded by Engine.mu
-	outdated []store.Table // those that had only the triggers of release 0.5; guarded by Engine.mu
-	checked  time.Time     // when the last check began; guarded by Engine.mu
-	checks   int           // that have succeeded; guarded by Engine.mu
-	absent   bool          // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
+	needed   chan struct{}        // receives when a query with tables was added
+	late     chan struct{}        // holds one value for the first read, which closes it
+	counted  map[store.Table]bool // the tables that had their triggers at the last check; guarded by Engine.mu
+	missing  []string             // tables, at the last check; guarded by Engine.mu
+	exact    []store.Table        // those that had the triggers for exact keys; guarded by Engine.mu
+	outdated []store.Table        // those that had only the triggers of release 0.5; guarded by Engine.mu
+	checked  time.Time            // when the last check began; guarded by Engine.mu
+	checks   int                  // that have succeeded; guarded by Engine.mu
+	absent   bool                 // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
 }
 
 func newTriggers() triggers {
@@ -60,7 +62,7 @@ func (e *Engine) Tables() (tables []store.Table) {
 }
 
 // PrepareTriggers installs missing triggers if the configuration allows that, and logs those that are still missing. Nothing of this is
-// an error: without triggers, results are read again after the Every of their query.
+// an error: without triggers, results are polled.
 func (e *Engine) PrepareTriggers(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maintenanceTimeout)
 	defer cancel()
@@ -99,7 +101,7 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	found, err := e.inspectTriggers(ctx, tables)
 	if err != nil {
 		if e.ctx.Err() == nil {
-			e.cfg.Logger.Warn("could not check the triggers of live queries", "error", err)
+			e.cfg.Logger.Warn("could not check the triggers of live queries, so a query is polled until its triggers were seen once", "error", err)
 		}
 		return
 	}
@@ -113,6 +115,7 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	e.triggers.missing, e.triggers.outdated = names, found.Outdated
 	e.triggers.checks++
 	e.useExactKeys(found.Exact)
+	e.noteCounted(tables, missing)
 	for _, q := range queries {
 		q.noteTriggers(e.triggers.checks, names)
 	}
@@ -126,12 +129,45 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 		switch {
 		case slices.Contains(before, trigger.Table):
 		case trigger.Problem != "":
-			e.cfg.Logger.Warn("a table of a live query cannot have triggers", "table", trigger.Table, "reason", trigger.Problem)
+			e.cfg.Logger.Warn("a table of a live query cannot have triggers", "table", trigger.Table, "effect", e.EffectOfMissing(trigger), "reason", trigger.Problem)
 		default:
-			e.cfg.Logger.Warn("a table has no triggers, so pages show its changes late: set Config.InstallTriggers, or run what \"admin triggers\" prints",
-				"table", trigger.Table, "sql", strings.Join(trigger.Statements, ";\n"))
+			e.cfg.Logger.Warn("a table has no triggers: set Config.InstallTriggers, or run what \"admin triggers\" prints",
+				"table", trigger.Table, "effect", e.EffectOfMissing(trigger), "sql", strings.Join(trigger.Statements, ";\n"))
 		}
 	}
+}
+
+// noteCounted records which of the tables have their triggers, and polls the results of the others. e.mu is held.
+func (e *Engine) noteCounted(tables []store.Table, missing []store.Trigger) {
+	counted := map[store.Table]bool{}
+	for _, table := range tables {
+		counted[table] = !slices.ContainsFunc(missing, triggerOf(table))
+	}
+	if !maps.Equal(counted, e.triggers.counted) {
+		e.triggers.counted = counted
+		e.findUncounted()
+	}
+}
+
+// EffectOfMissing describes what happens while triggers are missing, for the log and for operators.
+func (e *Engine) EffectOfMissing(missing ...store.Trigger) string {
+	isMissing := func(t store.Table) bool { return slices.ContainsFunc(missing, triggerOf(t)) }
+	polls, delaysRights := false, slices.ContainsFunc(e.identity[:], isMissing)
+	for _, q := range e.sorted() {
+		for _, table := range q.tables {
+			if isMissing(table) {
+				polls, delaysRights = true, delaysRights || slices.Contains(q.LiveQuery.RuleTables, table.Name)
+			}
+		}
+	}
+	var effects []string
+	if polls {
+		effects = append(effects, "live queries are polled")
+	}
+	if delaysRights {
+		effects = append(effects, "open pages lose a right only at their regular check")
+	}
+	return strings.Join(effects, ", and ")
 }
 
 // useExactKeys records which tables have the triggers for exact keys. If a table has got or lost them, its results watch other counters,

@@ -28,7 +28,7 @@ var systemDatabases = []string{"information_schema", "mysql", "performance_schem
 type relation struct{ database, name string }
 
 // findTables returns store.RowsResult.Tables for the queries. A table of another database is named "database.table".
-func (s *engine) findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries, counters []string) ([]string, error) {
+func (s *engine) findTables(ctx context.Context, tx *sql.Tx, queries map[string][]any, counters []string) ([]string, error) {
 	named, err := s.explain(ctx, tx, queries)
 	if err != nil {
 		return nil, err
@@ -57,15 +57,19 @@ func (s *engine) findTables(ctx context.Context, tx *sql.Tx, queries lend.Querie
 //
 // The optimizer replaces some subqueries by their values, such as the max of a key. So each query is explained a second time, inside of a
 // statement that never executes it. That alone is not enough, because EXISTS may drop the query's columns and order.
-func (s *engine) explain(ctx context.Context, tx *sql.Tx, queries lend.Queries) (named []relation, err error) {
+func (s *engine) explain(ctx context.Context, tx *sql.Tx, queries map[string][]any) (named []relation, err error) {
 	explain, unused := "EXPLAIN FORMAT=TRADITIONAL ", "SELECT EXISTS (%s\n) FROM DUAL WHERE FALSE"
 	if s.mariaDB {
 		explain, unused = "EXPLAIN EXTENDED ", "WITH unused AS (SELECT EXISTS (%s\n) AS e) SELECT 1"
 	}
 	for query, args := range queries {
 		for _, text := range []string{query, fmt.Sprintf(unused, strings.TrimRight(query, "; \t\r\n"))} {
-			if _, err := lend.Texts(ctx, tx, explain+text, args...); err != nil {
-				break // not a SELECT, or a view that the user may not show
+			_, err := lend.Texts(ctx, tx, explain+text, args...)
+			if code(err) == 1345 { // lacking privileges for an underlying table
+				return nil, fmt.Errorf("the account needs SHOW VIEW, and SELECT on the tables of the view: %w", err)
+			}
+			if err != nil {
+				break // not a SELECT
 			}
 			warnings, err := lend.Texts(ctx, tx, "SHOW WARNINGS")
 			if err != nil {

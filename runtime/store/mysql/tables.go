@@ -122,12 +122,14 @@ func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.R
 		return store.RowsResult{}, translate("read change counters", err)
 	}
 	err = c.Raw(func(raw any) error {
-		dc, queries := cancellable(raw.(driver.Conn)), lend.Queries{}
-		if err := lend.Read(ctx, dc, queries, func(tx *sql.Tx) error { return r.Read(ctx, tx) }); err != nil || !r.FindTables {
+		var executed lend.Statements
+		dc := cancellable(raw.(driver.Conn))
+		err := lend.Read(ctx, dc, &executed, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
+		if err != nil || r.FindTables == nil || !r.FindTables(executed.Texts()) {
 			return err
 		}
 		return lend.Read(ctx, dc, nil, func(tx *sql.Tx) (err error) {
-			result.Tables, err = s.findTables(ctx, tx, queries, r.Counters)
+			result.Tables, err = s.findTables(ctx, tx, executed.Queries(), r.Counters)
 			return translate("find the tables that were read", err)
 		})
 	})

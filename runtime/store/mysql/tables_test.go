@@ -122,6 +122,20 @@ func TestQ14_UserWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) 
 	writer.Counts(orders, "", "DELETE FROM orders")
 }
 
+func TestQ13_ViewThatTheAccountMayNotShowFailsTheCheck(t *testing.T) {
+	s, cfg := withPrefix(t)
+	s.Create("VIEW totals", "AS SELECT total FROM orders")
+	_, err := open(t, user(t, "SELECT, INSERT, UPDATE, DELETE").FormatDSN(), cfg).ReadRows(t.Context(), store.RowsRead{
+		FindTables: func([]string) bool { return true },
+		Read: func(ctx context.Context, tx any) error {
+			return tx.(*sql.Tx).QueryRowContext(ctx, "SELECT count(*) FROM totals").Scan(new(int))
+		},
+	})
+	if err == nil || !strings.Contains(err.Error(), "needs SHOW VIEW") {
+		t.Errorf("got %v, want an error that names the right", err)
+	}
+}
+
 func TestQ17_AccountThatMayNotCountKeysInstallsNoTriggerForThem(t *testing.T) {
 	s, cfg := withPrefix(t)
 	limited := user(t, "SELECT, TRIGGER")

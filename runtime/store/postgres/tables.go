@@ -94,12 +94,13 @@ func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.R
 	server := c.Conn().PgConn()
 	stop := context.AfterFunc(ctx, func() { cancelAndDisconnect(server) }) // r.Read may give its statements another context
 	defer stop()                                                           // if it is too late, endSnapshot fails
+	var executed lend.Statements
 	if r.SQL {
-		err = lend.Read(ctx, c, nil, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
+		err = lend.Read(ctx, c, &executed, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
 	} else {
-		err = r.Read(ctx, tx)
+		err = r.Read(ctx, readTx{tx, &executed})
 	}
-	if err != nil || !r.FindTables {
+	if err != nil || r.FindTables == nil || !r.FindTables(executed.Texts()) {
 		return result, err
 	}
 	err = s.findTables(ctx, tx, r.Counters, &result)

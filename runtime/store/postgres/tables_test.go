@@ -147,7 +147,7 @@ func TestQ7_WritersBehindATransactionPoolerAreCounted(t *testing.T) {
 		s.Counts(orders, "", "UPDATE orders SET total = 1 WHERE id = 1")
 		s.Counts(byCustomer, "1", "UPDATE orders SET total = 2 WHERE id = 1")
 	}
-	result, err := o.ReadRows(t.Context(), store.RowsRead{FindTables: true, Read: func(ctx context.Context, tx any) error {
+	result, err := o.ReadRows(t.Context(), store.RowsRead{FindTables: func([]string) bool { return true }, Read: func(ctx context.Context, tx any) error {
 		defer tx.(pgx.Tx).Rollback(ctx)
 		return tx.(pgx.Tx).QueryRow(ctx, "SELECT count(*) FROM orders").Scan(new(int))
 	}})

@@ -79,13 +79,13 @@ func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.R
 			return err
 		}
 		defer interruptAfter(ctx, c.dc)()
-		queries := lend.Queries{}
-		failed = lend.Read(ctx, c.forApplication(), queries, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
-		if failed != nil || !r.FindTables {
+		var executed lend.Statements
+		failed = lend.Read(ctx, c.forApplication(), &executed, func(tx *sql.Tx) error { return r.Read(ctx, tx) })
+		if failed != nil || r.FindTables == nil || !r.FindTables(executed.Texts()) {
 			return nil
 		}
 		return lend.Read(ctx, c.dc, nil, func(tx *sql.Tx) error {
-			found, err := findTables(ctx, tx, queries)
+			found, err := findTables(ctx, tx, executed.Queries())
 			result.Tables = tables.Used(found, r.Counters, s.cfg.Prefix, true)
 			return err
 		})
@@ -96,7 +96,7 @@ func (s *engine) ReadRows(ctx context.Context, r store.RowsRead) (result store.R
 const tablesOfPages = "SELECT tbl_name FROM sqlite_schema WHERE rootpage IN (SELECT value FROM json_each(?)) AND tbl_name NOT GLOB 'sqlite_*'"
 
 // findTables returns the tables that the programs of the queries open.
-func findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries) ([]string, error) {
+func findTables(ctx context.Context, tx *sql.Tx, queries map[string][]any) ([]string, error) {
 	var pages []json.Number
 	for text, args := range queries {
 		program, _ := lend.Texts(ctx, tx, "EXPLAIN "+text, args...) // a query that cannot be explained has read nothing

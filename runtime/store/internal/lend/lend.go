@@ -25,8 +25,8 @@ type Loan struct {
 // Open lends the open transaction of dc. Every statement is cancelled when ctx ends, even if it was given another context.
 func Open(ctx context.Context, dc driver.Conn) (*Loan, error) { return open(ctx, dc, nil) }
 
-func open(ctx context.Context, dc driver.Conn, record Queries) (*Loan, error) {
-	l := &Loan{db: sql.OpenDB(conn{dc, ctx, &record})}
+func open(ctx context.Context, dc driver.Conn, record *Statements) (*Loan, error) {
+	l := &Loan{db: sql.OpenDB(conn{dc, ctx, record})}
 	l.db.SetMaxOpenConns(1)
 	var err error
 	if l.one, err = l.db.Conn(ctx); err == nil {
@@ -56,7 +56,7 @@ func (l *Loan) Close() (ended bool) {
 type conn struct {
 	dc     driver.Conn
 	ctx    context.Context
-	record *Queries // a pointer, so that conn is comparable
+	record *Statements
 }
 
 func (c conn) Connect(context.Context) (driver.Conn, error) { return c, nil }
@@ -105,6 +105,7 @@ func (c conn) PrepareContext(ctx context.Context, text string) (driver.Stmt, err
 
 func (c conn) ExecContext(ctx context.Context, text string, args []driver.NamedValue) (driver.Result, error) {
 	if x, ok := c.dc.(driver.ExecerContext); ok {
+		c.record.Add(text)
 		return x.ExecContext(c.within(ctx), text, args)
 	}
 	return nil, driver.ErrSkip
@@ -112,7 +113,7 @@ func (c conn) ExecContext(ctx context.Context, text string, args []driver.NamedV
 
 func (c conn) QueryContext(ctx context.Context, text string, args []driver.NamedValue) (driver.Rows, error) {
 	if q, ok := c.dc.(driver.QueryerContext); ok {
-		c.record.add(text, args)
+		c.record.addQuery(text, args)
 		return q.QueryContext(c.within(ctx), text, args)
 	}
 	return nil, driver.ErrSkip
@@ -134,6 +135,7 @@ type stmt struct {
 
 func (s stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
 	if x, ok := s.Stmt.(driver.StmtExecContext); ok {
+		s.c.record.Add(s.text)
 		return x.ExecContext(s.c.within(ctx), args)
 	}
 	return nil, fmt.Errorf("the driver's statement %T takes no context", s.Stmt)
@@ -141,7 +143,7 @@ func (s stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (driver
 
 func (s stmt) QueryContext(ctx context.Context, args []driver.NamedValue) (driver.Rows, error) {
 	if q, ok := s.Stmt.(driver.StmtQueryContext); ok {
-		s.c.record.add(s.text, args)
+		s.c.record.addQuery(s.text, args)
 		return q.QueryContext(s.c.within(ctx), args)
 	}
 	return nil, fmt.Errorf("the driver's statement %T takes no context", s.Stmt)

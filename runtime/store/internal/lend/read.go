@@ -6,24 +6,9 @@ import (
 	"database/sql/driver"
 )
 
-// Queries are the texts of the queries that a borrower has executed, each with the arguments of its last execution.
-type Queries map[string][]any
-
-// add records a query, unless q is nil. Package sql serializes the calls for one connection.
-func (q Queries) add(text string, values []driver.NamedValue) {
-	if q == nil {
-		return
-	}
-	args := make([]any, len(values))
-	for i, v := range values {
-		args[i] = sql.Named(v.Name, v.Value)
-	}
-	q[text] = args
-}
-
-// Read lends the transaction that dc is in for one call of f, and returns the error of f. If record is not nil, it gets the queries
+// Read lends the transaction that dc is in for one call of f, and returns the error of f. If record is not nil, it gets the statements
 // that f has executed.
-func Read(ctx context.Context, dc driver.Conn, record Queries, f func(tx *sql.Tx) error) error {
+func Read(ctx context.Context, dc driver.Conn, record *Statements, f func(tx *sql.Tx) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	loan, err := open(ctx, dc, record)
