@@ -129,7 +129,8 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 		switch {
 		case slices.Contains(before, trigger.Table):
 		case trigger.Problem != "":
-			e.cfg.Logger.Warn("a table of a live query cannot have triggers", "table", trigger.Table, "effect", e.EffectOfMissing(trigger), "reason", trigger.Problem)
+			e.cfg.Logger.Warn("a table of a live query cannot have triggers",
+				"table", trigger.Table, "effect", e.EffectOfMissing(trigger), "reason", trigger.Problem)
 		default:
 			e.cfg.Logger.Warn("a table has no triggers: set Config.InstallTriggers, or run what \"admin triggers\" prints",
 				"table", trigger.Table, "effect", e.EffectOfMissing(trigger), "sql", strings.Join(trigger.Statements, ";\n"))

@@ -257,8 +257,8 @@ func TestQ13_QueryThatReadsAnUnlistedTableIsCurrentAndLoggedOnce(t *testing.T) {
 		if strings.Count(p.log.String(), "query=rare tables=[customers]") != 1 {
 			p.t.Errorf("the log is %q", &p.log)
 		}
-		if unused, err := p.store.UnusedTriggers(p.t.Context(), p.Tables()); err != nil || len(unused) > 0 {
-			p.t.Errorf("tables that no query names have triggers: %v, %v", unused, err)
+		if missing, err := p.store.MissingTriggers(p.t.Context(), []store.Table{{Name: "customers"}}); err != nil || len(missing) == 0 {
+			p.t.Errorf("a table that no query names has triggers, or: %v", err)
 		}
 	})
 }
