@@ -80,7 +80,7 @@ const (
 	PageDisconnected PageState = "disconnected"
 	PageRefused      PageState = "refused"       // a subscription was refused or ended
 	PageSuspended    PageState = "suspended"     // the page follows nothing
-	PageNotNotified  PageState = "not_notified"  // a hint was lost, or a table has no triggers
+	PageNotNotified  PageState = "not_notified"  // a hint was lost, or the polls of a live query are overdue
 	PageUnreadable   PageState = "unreadable"    // a state or a live query could not be read
 	PageRenderFailed PageState = "render_failed" // a component returned an error or panicked
 	PageRendering    PageState = "rendering"     // a read, a policy or a component is running
@@ -185,7 +185,8 @@ type QueryRate struct {
 	Name            string    `json:"name"`
 	Tables          []string  `json:"tables"`
 	WithoutTriggers []string  `json:"without_triggers,omitempty"`
-	Open            int       `json:"open"` // values of its parameters that pages follow, counted in each process
+	Unlisted        []string  `json:"unlisted,omitempty"` // tables that it reads and does not list
+	Open            int       `json:"open"`               // values of its parameters that pages follow, counted in each process
 	Reads           Rate      `json:"reads"`
 	ErrorKind       string    `json:"error_kind,omitempty"` // of the last read that failed
 	ErrorText       string    `json:"error_text,omitempty"` // only with details
@@ -209,6 +210,9 @@ func (a Admin) Queries(ctx context.Context, details bool) ([]QueryRate, error) {
 			sum.Name, sum.Tables, sum.Reads, sum.Open = q.Name, slices.Clone(q.Tables), reads[q.Name], sum.Open+q.Open
 			if len(q.WithoutTriggers) > 0 {
 				sum.WithoutTriggers = slices.Clone(q.WithoutTriggers)
+			}
+			if len(q.Unlisted) > 0 {
+				sum.Unlisted = slices.Clone(q.Unlisted)
 			}
 			if q.ErrorAt.After(sum.ErrorAt) {
 				if sum.ErrorKind, sum.ErrorAt = q.ErrorKind, q.ErrorAt; details {

@@ -123,8 +123,8 @@ func explainCause(d *pagereport.Detail) (cause, next string) {
 	case c == pagereport.Suspended:
 		return "The page follows nothing.", "It is paused, or has not subscribed yet. It becomes current when it subscribes."
 	case c == pagereport.NotNotified && d.Reason != "":
-		return fmt.Sprintf("Table %s has no triggers.", d.Reason),
-			fmt.Sprintf("Its changes appear only with the next regular read, in %s. The command \"admin triggers\" has the statements.", formatDuration(d.Next))
+		return fmt.Sprintf("Changes of table %s are not counted.", d.Reason),
+			"The query is polled, and the polls are overdue. List the table in livequery.New, and run what \"admin triggers\" prints."
 	case c == pagereport.NotNotified:
 		return "No hint about the commit has arrived.", announce(d.Next, "The comparison finds it within %s.", "Comparisons are disabled, so the page waits for the next commit.")
 	case c == pagereport.Unreadable:

@@ -113,7 +113,7 @@ func (a Admin) checkTriggers(ctx context.Context, r *Report) {
 	case err != nil:
 		r.add("triggers", Skip, "%v", err)
 	case len(missing) > 0:
-		r.add("triggers", Warn, "pages show changes late, because these tables have no triggers: %s", joinSorted(missing))
+		r.add("triggers", Warn, "%s, because these tables have no triggers: %s", a.rt.queries.EffectOfMissing(found.Missing...), joinSorted(missing))
 	case len(found.Outdated) > 0:
 		r.add("triggers", Warn, `a change also reads the pages of other keys, because the triggers of %s are outdated: deploy this build. `+
 			`Unless it has Config.InstallTriggers, then run what "admin triggers" prints. If this warning stays, see "Exact keys" in the manual's page on upgrading`,

@@ -52,8 +52,8 @@ type Config struct {
 	Bus Bus
 
 	// InstallTriggers lets Open create the triggers that count changes of the tables of live queries. Without it, the runtime never alters
-	// an application's tables: put what "admin triggers" prints into a migration. Missing triggers are logged, and pages then show changes
-	// only after livequery.Query.Every.
+	// an application's tables: put what "admin triggers" prints into a migration. Missing triggers are logged, and their live queries are then polled,
+	// which costs load.
 	InstallTriggers bool
 
 	// Principals and Sessions name the application's tables of users and of sign-ins, such as store.Table{Name: "users", Key: "id"}. The Key

@@ -69,6 +69,7 @@ type QueryStatus struct {
 	Name            string
 	Tables          []string
 	WithoutTriggers []string // those of Tables whose triggers were missing at the last check
+	Unlisted        []string // tables that the query has read and does not list, so it is polled
 	Open            int      // values of the parameters that pages follow now
 	Reads, Failures int64    // since the runtime was opened
 	LastDuration    time.Duration
@@ -97,7 +98,7 @@ func (rt engine) ReadQuery(ctx context.Context, a actors.Address) (actors.Snapsh
 func (rt engine) QueryMayLackWrite(a actors.Address) bool { return rt.queries.MayLackWrite(a) }
 
 // FollowQueryReads calls receive with each new snapshot of a live query, in order, until stop is called. It also calls failing, at once and after
-// each read, with whether the last read has failed. The hub uses that to notify pages that they are behind. No policy is asked.
+// each read, with whether the last read has failed or a poll is overdue. The hub then notifies pages that they are behind. No policy is asked.
 func (rt engine) FollowQueryReads(a actors.Address, receive func(actors.Snapshot), failing func(bool)) (stop func()) {
 	return rt.queries.Follow(a, receive, failing)
 }

@@ -151,7 +151,7 @@ func (s *selfReport) queries() (list []reports.Query) {
 	for _, q := range s.rt.LiveQueries() {
 		last := telemetry.FailureOf(q.LastError)
 		list = append(list, reports.Query{
-			Name: q.Name, Tables: q.Tables, WithoutTriggers: q.WithoutTriggers, Open: q.Open,
+			Name: q.Name, Tables: q.Tables, WithoutTriggers: q.WithoutTriggers, Unlisted: q.Unlisted, Open: q.Open,
 			ErrorKind: last.Kind, ErrorText: problemError(last.Text), ErrorAt: q.LastErrorAt,
 		})
 	}

@@ -98,7 +98,7 @@ type Finding struct {
 	For       time.Duration `json:"for_ns,omitempty"`    // how long the cause has existed; 0 if that is not known
 	Next      time.Duration `json:"next_ns,omitempty"`   // until the hub tries again or closes the socket
 	Component string        `json:"component,omitempty"` // that failed
-	Reason    string        `json:"reason,omitempty"`    // why the hub closed or refused, the kind of an error, or a table without triggers
+	Reason    string        `json:"reason,omitempty"`    // why the hub closed or refused, the kind of an error, or a table that is not counted
 }
 
 // Behind reports whether a step has failed or takes long.

@@ -25,7 +25,7 @@ type ReadFunc func(ctx context.Context, tx, parameters any) (any, error)
 // New returns a query without its type parameters.
 func New(tx, parameters reflect.Type, tables []string, read ReadFunc) *untyped.LiveQuery {
 	def := &untyped.LiveQuery{
-		Tables: SortedSet(tables), Keys: map[string]untyped.LiveQueryKey{}, Every: time.Minute,
+		Tables: SortedSet(tables), Keys: map[string]untyped.LiveQueryKey{},
 		Tx: tx, Parameters: parameters, SQL: reflect.TypeFor[*sql.Tx]().AssignableTo(tx),
 		Function: func(ctx context.Context, tx, parameters any) (any, error) {
 			result, err := read(ctx, tx, parameters)

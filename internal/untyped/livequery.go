@@ -29,7 +29,7 @@ var ErrNotFound = errors.New("the row does not exist")
 type LiveQuery struct {
 	Tables []string
 	Keys   map[string]LiveQueryKey // by table
-	Every  time.Duration           // after which a result is read again without a change
+	Every  time.Duration           // after which a result is read again without a change; zero if it was not set
 
 	RuleTables []string // those of Tables that the query's rule reads
 

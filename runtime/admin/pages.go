@@ -88,10 +88,10 @@ func liveQueries(f *flag.FlagSet) func(*call, []string) int {
 }
 
 func (t *table) liveQueries(list []runtime.QueryRate) {
-	t.row("QUERY", "OPEN", "READS IN THE LAST HOUR", "FAILED", "P99", "WITHOUT TRIGGERS", "LAST ERROR")
+	t.row("QUERY", "OPEN", "READS IN THE LAST HOUR", "FAILED", "P99", "WITHOUT TRIGGERS", "NOT LISTED", "LAST ERROR")
 	for _, q := range list {
-		tables := cmp.Or(strings.Join(q.WithoutTriggers, ", "), "-")
-		t.row(q.Name, q.Open, q.Reads.Count, q.Reads.Failed, p99(q.Reads), tables, clip(cmp.Or(q.ErrorText, errorKind(q.ErrorKind))))
+		tables, unlisted := cmp.Or(strings.Join(q.WithoutTriggers, ", "), "-"), cmp.Or(strings.Join(q.Unlisted, ", "), "-")
+		t.row(q.Name, q.Open, q.Reads.Count, q.Reads.Failed, p99(q.Reads), tables, unlisted, clip(cmp.Or(q.ErrorText, errorKind(q.ErrorKind))))
 	}
 }
 

@@ -336,6 +336,9 @@ func TestO12_UpdateInTheNetworkIsNotReceived(t *testing.T) {
 var (
 	newestPoster = livequery.New("newest_poster", func(ctx context.Context, tx *sql.Tx, _ struct{}) (text string, err error) {
 		err = tx.QueryRowContext(ctx, "SELECT coalesce(max(text), '') FROM posters").Scan(&text)
+		if text == "slow" {
+			time.Sleep(4 * time.Second)
+		}
 		return text, err
 	}, "posters")
 	poster = views.Component1("poster", newestPoster, showSign("poster"))
@@ -344,25 +347,30 @@ var (
 func TestO12_TableWithoutTriggersIsNamed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newSignApp(t)
-		a.must(a.Store.(*sqlite.Store).Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
-			_, err := tx.ExecContext(ctx, "CREATE TABLE posters (text TEXT)")
-			return err
-		}))
+		write := func(statements string) {
+			a.must(a.Store.(*sqlite.Store).Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
+				_, err := tx.ExecContext(ctx, statements)
+				return err
+			}))
+		}
+		write("CREATE TABLE posters (text TEXT)")
 		a.must(a.web.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{newestPoster}}))
 		a.web.site.Visitor().Get("/posters")
 		page := a.pageOf("mara").ID
-		expectParts(t, a.command("pages", "explain", page), "Table posters has no triggers.")
+		expectParts(t, a.command("pages", "explain", page), "The page is current.")
 		sheet := a.worker.site.Visitor().Get("/ops/pages?page=" + page)
 		time.Sleep(5 * time.Second)
-		expectParts(t, sheet.Text("#stale"), "Table posters has no triggers.", "the live query newest_poster")
-		expectParts(t, sheet.Text("#queries"), "no triggers: posters")
+		expectParts(t, sheet.Text("#stale"), "The page is current.", "the live query newest_poster")
+		expectParts(t, sheet.Text("#queries"), "polled, no triggers: posters")
 
-		a.must(a.InstallTriggers(t.Context(), []store.Table{{Name: "posters"}}))
-		time.Sleep(5 * time.Second)
-		expectParts(t, sheet.Text("#stale"), "The page is current.")
-		a.must(a.DropTriggers(t.Context(), nil)) // as a migration does that rebuilds the table
-		time.Sleep(5 * time.Second)
-		expectParts(t, sheet.Text("#stale"), "Table posters has no triggers.")
+		write("INSERT INTO posters VALUES ('slow')")
+		time.Sleep(7 * time.Second) // into the pause after the poll that was overdue
+		expectParts(t, a.command("pages", "explain", page), "Changes of table posters are not counted.")
+
+		write("ALTER TABLE posters RENAME TO drafts; CREATE VIEW posters AS SELECT * FROM drafts WHERE text <> 'slow'")
+		time.Sleep(30 * time.Second)
+		expectParts(t, sheet.Text("#queries"), "polled, not listed: drafts")
+		expectParts(t, a.command("live-queries"), "NOT LISTED", "posters drafts")
 	})
 }
 

@@ -88,6 +88,7 @@ type Query struct {
 	Name            string    `json:"name"`
 	Tables          []string  `json:"tables,omitempty"`
 	WithoutTriggers []string  `json:"without_triggers,omitempty"`
+	Unlisted        []string  `json:"unlisted,omitempty"`
 	Open            int       `json:"open,omitempty"`
 	ErrorKind       string    `json:"error_kind,omitempty"`
 	ErrorText       string    `json:"error_text,omitempty"`

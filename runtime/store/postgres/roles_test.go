@@ -213,7 +213,8 @@ func TestReadWithoutTenantIsReportedIfThePoolHasAHook(t *testing.T) {
 		{withHook, "SELECT 1", nil},
 		{withoutHook, "SELECT FROM notes", nil},
 	} {
-		result, err := c.app.ReadRows(t.Context(), store.RowsRead{FindTables: true, SQL: true, Read: func(ctx context.Context, tx any) error {
+		always := func([]string) bool { return true }
+		result, err := c.app.ReadRows(t.Context(), store.RowsRead{FindTables: always, SQL: true, Read: func(ctx context.Context, tx any) error {
 			_, err := tx.(*sql.Tx).ExecContext(ctx, c.statements)
 			return err
 		}})
