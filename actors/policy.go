@@ -46,10 +46,14 @@ type Policy struct {
 	Destroy    func(ctx context.Context, r Request) error
 	Subscribe  func(ctx context.Context, r Request) error
 	Administer func(ctx context.Context, r AdminRequest) error
+
+	// Types are the actor types and live queries that the rules are about. A runtime registers them in addition to its Config.Types. If you
+	// make another Policy in place of one from Rules, to wrap it or to allow everything in a test, copy this field.
+	Types []AnyType
 }
 
 // InsecureAllowAll returns a policy that allows every request. Use it in tests, and in tools that only their user can reach.
 func InsecureAllowAll() Policy {
 	allow := func(context.Context, Request) error { return nil }
-	return Policy{allow, allow, allow, allow, func(context.Context, AdminRequest) error { return nil }}
+	return Policy{Message: allow, Query: allow, Destroy: allow, Subscribe: allow, Administer: func(context.Context, AdminRequest) error { return nil }}
 }

@@ -26,8 +26,10 @@ type Bus = bus.Bus
 
 // Config configures a Runtime. Zero fields are the documented defaults.
 type Config struct {
-	// Types are all actor types and live queries of the program; Effects perform every effect that they emit.
-	Types   []actors.AnyType
+	// Types are the actor types and live queries that have no rule, because only the program's own code uses them. The Policy registers
+	// the others: see actors.Rules. A type may be in both, and then the one in Types counts.
+	Types []actors.AnyType
+	// Effects perform every effect that the actor types emit.
 	Effects []actors.Executor
 	// Jobs perform the jobs of the program: see actors.Job. A job needs no entry in Types or Effects, and no rule in the Policy.
 	Jobs []actors.JobExecutor
@@ -196,7 +198,7 @@ func (c Config) validate() error {
 	}
 	for typ, r := range c.Retention {
 		known := slices.ContainsFunc(c.Types, func(t actors.AnyType) bool { return t.Definition().Name == typ })
-		must(known, "Retention names actor type %q, which is not in Types", typ)
+		must(known, "Retention names actor type %q, which is not in Types and has no rule", typ)
 		must(r.Messages <= 0 || r.Messages > c.AskTimeout, "Retention of messages of %q (%v) must be longer than AskTimeout (%v), or idempotency keys would not hold", typ, r.Messages, c.AskTimeout)
 		must(r.Actors <= 0 || r.Actors > c.AskTimeout, "Retention of actors of %q (%v) must be longer than AskTimeout (%v)", typ, r.Actors, c.AskTimeout)
 	}

@@ -2,6 +2,7 @@ package mistake
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
@@ -18,14 +19,6 @@ const (
 	Rule      Kind = "rule"
 	Message   Kind = "message"
 )
-
-// notConfigured has the text for a definition that the configuration lacks.
-var notConfigured = map[Kind]string{
-	ActorType: "an actor type is not registered: add it to Types in runtime.Config",
-	LiveQuery: "a live query is not registered: add it to Types in runtime.Config",
-	Job:       "a job is not registered: add the job's executor to Config.Jobs, as in YourJob.By(function)",
-	Rule:      "a rule is in no policy, so it is never asked: add it to the rules that actors.Rules gets",
-}
 
 // Definition identifies what an application has defined. It has a name and no pointer, because a function that makes rules or queries may
 // be called many times, and the results of one call are configured.
@@ -51,8 +44,9 @@ var defined = struct {
 	order       []Definition // the keys of stacks
 	stacks      map[Definition]Stack
 	unused      map[Definition]bool
-	unusedRules atomic.Int64 // the number of rules in unused
-}{stacks: map[Definition]Stack{}, unused: map[Definition]bool{}}
+	unusedRules atomic.Int64          // the number of rules in unused
+	firstRules  map[string]Definition // by the name of their actor type or live query
+}{stacks: map[Definition]Stack{}, unused: map[Definition]bool{}, firstRules: map[string]Definition{}}
 
 // Define records that the caller is making a definition, unless it is a repetition or one of Lockstep's own types.
 func Define(kind Kind, name string) {
@@ -73,6 +67,16 @@ func Define(kind Kind, name string) {
 	defined.stacks[d], defined.unused[d] = stack, kind != Message
 	if kind == Rule {
 		defined.unusedRules.Add(1)
+	}
+}
+
+// DefineRuleOf is Define for a rule that registers the actor type or the live query with the name typ.
+func DefineRuleOf(typ, name string) {
+	Define(Rule, name)
+	defined.Lock()
+	defer defined.Unlock()
+	if _, has := defined.firstRules[typ]; !has && len(defined.firstRules) < maxDefinitions {
+		defined.firstRules[typ] = Definition{Rule, name}
 	}
 }
 
@@ -107,13 +111,39 @@ func (d Definition) Stack() Stack {
 
 // NotConfigured returns the mistake that the configuration lacks the definition.
 func (d Definition) NotConfigured() Mistake {
-	return Mistake{Text: notConfigured[d.Kind], Subject: d.Name, Attrs: []any{string(d.Kind), d.Name}, Stack: d.Stack(), Literal: d.Name}
+	return Mistake{Text: d.advice(), Subject: d.Name, Attrs: []any{string(d.Kind), d.Name}, Stack: d.Stack(), Literal: d.Name}
+}
+
+// advice returns the text for a definition that the configuration lacks.
+func (d Definition) advice() string {
+	const addRule = "add a rule like %s.Readers(allow) to actors.Rules. " +
+		"If only your own code uses it, or if the runtime has another policy, add it to Types in runtime.Config"
+	switch d.Kind {
+	case ActorType:
+		return fmt.Sprintf("an actor type is not registered: "+addRule, TypeVariable(d.Name))
+	case LiveQuery:
+		return fmt.Sprintf("a live query is not registered: "+addRule, Variable(d.Name))
+	case Job:
+		return "a job is not registered: add the job's executor to Config.Jobs, as in YourJob.By(function)"
+	default:
+		return "a rule is in no policy, so it is never asked: add it to the rules that actors.Rules gets"
+	}
+}
+
+// cause returns what the application has to configure so that a runtime has the definition. For a type whose rule is in no policy, it is that rule.
+func (d Definition) cause() Definition {
+	defined.RLock()
+	defer defined.RUnlock()
+	if rule := defined.firstRules[d.Name]; (d.Kind == ActorType || d.Kind == LiveQuery) && defined.unused[rule] {
+		return rule
+	}
+	return d
 }
 
 // ReportNeeded reports that a call has failed because its runtime lacks the definition. It ignores a name that the application has not
 // defined, which can come from a visitor or an operator.
 func (d Definition) ReportNeeded(ctx context.Context, log *slog.Logger) {
-	if m := d.NotConfigured(); m.Stack != nil {
+	if m := d.cause().NotConfigured(); m.Stack != nil {
 		m.IsCertain = true
 		Report(ctx, log, m)
 	}
@@ -130,7 +160,7 @@ func ReportUnused(ctx context.Context, log *slog.Logger) {
 	defined.RUnlock()
 	for _, d := range all {
 		if d.IsUnused() {
-			Report(ctx, log, d.NotConfigured())
+			Report(ctx, log, d.cause().NotConfigured())
 		}
 	}
 }

@@ -3,7 +3,8 @@ package rule
 import (
 	"fmt"
 	"regexp"
-	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // Missing is the error of a request for which a policy has no rule.
@@ -15,7 +16,7 @@ func (e *Missing) Error() string { return e.Advice }
 
 // MissingReaders returns the error for an actor type.
 func MissingReaders(typ string) *Missing {
-	return suggest("%s.Readers(func(ctx context.Context, id string) error { … })"+orAsServer, typeVariable(typ))
+	return suggest("%s.Readers(func(ctx context.Context, id string) error { … })"+orAsServer, mistake.TypeVariable(typ))
 }
 
 // MissingQueryReaders returns the error for a live query.
@@ -23,28 +24,28 @@ func MissingQueryReaders(query string, parameters any) *Missing {
 	if query == PlacesType {
 		return suggest("views.PlaceReaders(func(ctx context.Context, place string) error { … })")
 	}
-	return suggest("%s.Readers(func(ctx context.Context, parameters %s) error { … })"+orAsServer, variable(query), typeOf(parameters))
+	return suggest("%s.Readers(func(ctx context.Context, parameters %s) error { … })"+orAsServer, mistake.Variable(query), typeOf(parameters))
 }
 
 // MissingSenders returns the error for a message.
 func MissingSenders(message string, input any) *Missing {
-	return suggest("%s.Senders(func(ctx context.Context, id string, in %s) error { … })"+orAsServer, variable(message), typeOf(input))
+	return suggest("%s.Senders(func(ctx context.Context, id string, in %s) error { … })"+orAsServer, mistake.Variable(message), typeOf(input))
 }
 
 // MissingBareSenders returns the error for a message whose input is actors.None. A request does not show how that was defined.
 func MissingBareSenders(message string) *Missing {
 	return suggest("%s.Senders(func(ctx context.Context, id string) error { … }), with a parameter actors.None if its handler has one"+orAsServer,
-		variable(message))
+		mistake.Variable(message))
 }
 
 // MissingFormSenders returns the error for a form without an actor.
 func MissingFormSenders(form string, input any) *Missing {
-	return suggest("web.Senders(%[1]s, func(r *http.Request, in %[2]s) error { … }) or %[1]s.Public()", variable(form), typeOf(input))
+	return suggest("web.Senders(%[1]s, func(r *http.Request, in %[2]s) error { … }) or %[1]s.Public()", mistake.Variable(form), typeOf(input))
 }
 
 // MissingDestroyers returns the error for the deletion of an actor.
 func MissingDestroyers(typ string) *Missing {
-	return suggest("%s.Destroyers(func(ctx context.Context, id string) error { … })"+orAsServer, typeVariable(typ))
+	return suggest("%s.Destroyers(func(ctx context.Context, id string) error { … })"+orAsServer, mistake.TypeVariable(typ))
 }
 
 // MissingOperators returns the error for the dashboard and the admin API.
@@ -63,15 +64,3 @@ var qualifiers = regexp.MustCompile(`[\w.~/-]+/|\bmain\.`)
 
 // typeOf returns the type of a value as source code names it.
 func typeOf(value any) string { return qualifiers.ReplaceAllString(fmt.Sprintf("%T", value), "") }
-
-// variable returns the name that applications usually give to the variable of a stored name: AddNote for add_note.
-func variable(name string) string {
-	var b strings.Builder
-	for word := range strings.FieldsFuncSeq(name, func(r rune) bool { return r == '_' }) {
-		b.WriteString(strings.ToUpper(word[:1]) + word[1:])
-	}
-	return b.String()
-}
-
-// typeVariable is variable for an actor type, whose variable is usually a plural: Rooms for room.
-func typeVariable(name string) string { return strings.TrimSuffix(variable(name), "s") + "s" }

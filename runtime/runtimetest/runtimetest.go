@@ -92,7 +92,7 @@ func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 func (rt *Runtime) stage(cfg *runtime.Config) {
 	cfg.Effects = slices.Clone(cfg.Effects)
 	// runtime.Open reports the mistakes.
-	types, performed, _ := program.WithJobs(cfg.Types, cfg.Effects, cfg.Jobs)
+	types, performed, _ := program.WithJobs(program.WithRuled(cfg.Types, cfg.Policy), cfg.Effects, cfg.Jobs)
 	rt.types = append(rt.types, program.ScheduleType)
 	for _, typ := range types {
 		def := typ.Definition()
