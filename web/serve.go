@@ -32,13 +32,16 @@ func (l *Live) Serve(ctx context.Context, addr string, handler http.Handler) err
 // second longer for each KiB that arrives. It waits one minute for the client to accept the next 64 KiB of a response. The
 // time that a handler needs is not limited, so long polls, streams and large files work. A handler that needs other limits
 // sets its own deadlines with http.ResponseController.
+//
+// If a form is sent to an address without a route, the log says so once for each route of a page. Unless handler is a chi router or an
+// http.ServeMux, the server notices that only if the answer has status 405.
 func (l *Live) ServeListener(ctx context.Context, ln net.Listener, handler http.Handler) error {
 	background, beginShutdown := shutdown.WithClock(context.WithoutCancel(ctx)) // requests need both parts after ctx has ended
 	turns := start(background, l.rt.Run)
 	sockets := start(background, l.Run)
 	unused := &unusedConns{conns: map[net.Conn]bool{}}
 	srv := &http.Server{
-		Handler:           limitSlowClients(l.checkMount(handler)),
+		Handler:           limitSlowClients(l.checkMount(l.checkFormRoutes(handler))),
 		ReadHeaderTimeout: 10 * time.Second,
 		IdleTimeout:       2 * time.Minute,
 		ErrorLog:          slog.NewLogLogger(l.log.Handler(), slog.LevelWarn),

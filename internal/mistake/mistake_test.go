@@ -62,17 +62,15 @@ func open(t *testing.T) program {
 	file := must(os.Create(filepath.Join(t.TempDir(), "log")))
 	log := slog.New(slog.NewTextHandler(file, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	db := must(sqlite.Open(t.Context(), ":memory:"))
-	rt := must(runtime.Open(t.Context(), db, runtime.Config{
-		Types: []actors.AnyType{rooms}, Policy: actors.Rules(rooms.Public(), invite.Public()), Logger: log,
-	}))
+	rt := must(runtime.Open(t.Context(), db, runtime.Config{Policy: actors.Rules(rooms.Public(), invite.Public()), Logger: log}))
 	t.Cleanup(func() { _, _, _ = rt.Close(), db.Close(), file.Close() })
 	return program{rt, must(web.New(rt, web.Config{Logger: log, Build: "test"})), file.Name()}
 }
 
-// serve runs the program without any route, and returns its URL.
-func (p program) serve(t *testing.T) string {
+// serve runs the program, and returns its URL.
+func (p program) serve(t *testing.T, router http.Handler) string {
 	ln, done := must(net.Listen("tcp", "127.0.0.1:0")), make(chan error)
-	go func() { done <- p.live.ServeListener(t.Context(), ln, http.NotFoundHandler()) }()
+	go func() { done <- p.live.ServeListener(t.Context(), ln, router) }()
 	t.Cleanup(func() { <-done })
 	return "http://" + ln.Addr().String()
 }
@@ -97,7 +95,7 @@ func (p program) expectOnce(t *testing.T, text string) {
 
 func TestProgramLogsEachMistakeOnceAndShowsVisitorsNothing(t *testing.T) {
 	p := open(t)
-	url := p.serve(t)
+	url := p.serve(t, http.NotFoundHandler())
 	for range 2 {
 		if pages := p.render(weeks.Ref("a"), templ.NopComponent) + p.render(rooms.Ref("a"), secret); strings.Contains(pages, "add it to") {
 			t.Errorf("the visitor sees %s", pages)
@@ -107,14 +105,14 @@ func TestProgramLogsEachMistakeOnceAndShowsVisitorsNothing(t *testing.T) {
 		}
 		_ = must(http.Get(url + "/lockstep/static/" + static.Digest() + "/lockstep.js")).Body.Close()
 	}
-	for _, text := range []string{"an actor type is not registered", "a rule is in no policy", "a job is not registered", "call live.Mount"} {
+	for _, text := range []string{"an actor type is not registered: add a rule like Weeks.Readers", "a rule is in no policy", "a job is not registered", "call live.Mount"} {
 		p.expectOnce(t, text)
 	}
 }
 
 func TestProgramMayLeaveTypesJobsAndTheHubToOtherProcesses(t *testing.T) {
 	p := open(t)
-	p.serve(t)
+	p.serve(t, http.NotFoundHandler())
 	rooms.Public() // an equal rule is in the policy
 	p.render(rooms.Ref("a"), views.Script())
 	p.render(rooms.Ref("a"), templ.Raw("<header>A fragment needs no script.</header>"))

@@ -1,7 +1,9 @@
 package dev
 
 import (
+	"bytes"
 	"encoding/json"
+	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -38,6 +40,41 @@ func (p *proxy) checkMount(resp *http.Response) {
 	if isScript && mistake.IsNotMounted(resp.StatusCode, resp.Header.Get("Content-Type")) {
 		p.board.addMistake(mistakeProblem(p.root, mistake.Notice{Text: mistake.NotMounted, IsCertain: true}))
 	}
+}
+
+// checkFormRoute reports a form whose action has no route. The library cannot see that if the application has its own http.Server, or a
+// handler around its router.
+func (p *proxy) checkFormRoute(resp *http.Response) {
+	if mistake.IsFromForm(resp.Request) && mistake.IsNoRoute(resp.StatusCode, resp.Header, func() bool { return p.isUnknownPath(resp) }) {
+		p.board.addMistake(mistakeProblem(p.root, mistake.Notice{Text: mistake.NoRoute}))
+	}
+}
+
+// isUnknownPath reports whether an answer with status 404 is that of the router. A handler that calls http.NotFound writes the same text,
+// but its router answers a request with another method with status 405.
+func (p *proxy) isUnknownPath(resp *http.Response) bool {
+	if !hasTextOfRouter(resp) {
+		return false
+	}
+	r := resp.Request
+	options := &http.Request{Method: http.MethodOptions, URL: r.URL, Host: r.Host, Header: http.Header{}}
+	other, err := p.forward.Transport.RoundTrip(options.WithContext(r.Context()))
+	if err != nil {
+		return false
+	}
+	defer func() { _ = other.Body.Close() }()
+	return other.StatusCode == http.StatusNotFound && hasTextOfRouter(other)
+}
+
+// hasTextOfRouter reports whether an answer has the text that net/http, chi and Gin write for an unknown path. The body stays readable.
+func hasTextOfRouter(resp *http.Response) bool {
+	const text = "404 page not found"
+	if resp.ContentLength < 0 || resp.ContentLength > int64(len(text+"\n")) {
+		return false
+	}
+	body, _ := io.ReadAll(resp.Body) // a part is not the text
+	setBody(resp, bytes.NewReader(body))
+	return string(bytes.TrimSpace(body)) == text
 }
 
 // mistakeProblem describes a mistake. Its line is the first of the application that has the notice's literal, or else the first.

@@ -39,7 +39,7 @@ func TestOpenPageShowsEachMistakeUntilItIsRepaired(t *testing.T) {
 		mistake, position, fix string
 		act                    func()
 	}{
-		{"query", p.line("main.go", `defineQuery("notes")`), "add it to Types", nil},
+		{"query", p.line("main.go", `defineQuery("notes")`), "add a rule like Notes.Readers", nil},
 		{"type", p.line("main.go", "actors.Define("), "add it to Types", nil},
 		{"query's rule", p.line("main.go", "public(Notes)"), "add it to the rules", nil},
 		{"component's rule", p.line("main.go", "Count.Readers("), "add it to the rules", nil},

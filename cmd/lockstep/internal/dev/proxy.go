@@ -151,6 +151,7 @@ func (p *proxy) modify(resp *http.Response) error {
 		return nil
 	}
 	p.checkMount(resp)
+	p.checkFormRoute(resp)
 	r, h := resp.Request, resp.Header
 	kind, _, _ := mime.ParseMediaType(h.Get("Content-Type"))
 	h.Set("Cache-Control", "no-store") // any file can change with the next save

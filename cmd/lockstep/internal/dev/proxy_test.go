@@ -77,3 +77,30 @@ func TestOtherWebsitesCannotReadErrors(t *testing.T) {
 		t.Errorf("another origin got status %d", resp.StatusCode)
 	}
 }
+
+func TestProxyReportsOnlyAFormThatHasNoRoute(t *testing.T) {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /notes", func(http.ResponseWriter, *http.Request) {})
+	mux.HandleFunc("POST /deleted", http.NotFound)
+	mux.HandleFunc("/explained", func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "no such note", http.StatusNotFound) })
+	app := httptest.NewServer(mux)
+	defer app.Close()
+	for path, isReported := range map[string]bool{"/notes": true, "/unknown": true, "/deleted": false, "/explained": false} {
+		b := newBoard()
+		b.started(&process{addr: app.Listener.Addr().String(), connections: context.Background()}, assets{})
+		proxy := newProxy(t.TempDir(), b)
+		for range 2 {
+			r, w := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "http://localhost"+path, nil), httptest.NewRecorder()
+			r.Header.Set("Lockstep-Action", "1")
+			proxy.ServeHTTP(w, r)
+			direct := httptest.NewRecorder()
+			if mux.ServeHTTP(direct, r); w.Code != direct.Code || w.Body.String() != direct.Body.String() {
+				t.Errorf("%s: the proxy has changed the answer to %d %q", path, w.Code, w.Body)
+			}
+		}
+		s, _ := b.read()
+		if isReported && (len(s.Mistakes) != 1 || !strings.Contains(s.Mistakes[0].Fix, "add a route")) || !isReported && len(s.Mistakes) > 0 {
+			t.Errorf("%s: pages show %d mistakes, want one: %t", path, len(s.Mistakes), isReported)
+		}
+	}
+}
