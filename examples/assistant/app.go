@@ -30,7 +30,6 @@ type app struct {
 
 func (a *app) runtimeConfig() runtime.Config {
 	return runtime.Config{
-		Types:        []actors.AnyType{Chats},
 		Effects:      []actors.Executor{Generate.By(a.generate)},
 		Policy:       actors.Rules(slices.Concat(chatRules, userRules)...),
 		QueueWorkers: map[string]int{"model": 100}, // the default is 16

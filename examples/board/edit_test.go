@@ -56,7 +56,7 @@ func TestRouteForAllFieldsOfACardStillChangesIt(t *testing.T) {
 func TestWaitingMessageOfAnEarlierBuildChangesItsCard(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		config := runtimeConfig(files.Dir(t.TempDir()))
-		config.Policy = actors.InsecureAllowAll()
+		config.Types, config.Policy = policy.Types, actors.InsecureAllowAll()
 		rt, board := runtimetest.OpenConfig(t, config), Boards.Ref("kitchen")
 		tell := func(name, input string) {
 			call := actors.Call{Type: "board", ID: "kitchen", Operation: name, Arguments: json.RawMessage(input)}

@@ -35,7 +35,7 @@ func runtimeConfig(pictures files.Store) runtime.Config {
 	deleteFile := DeletePicture.By(func(ctx context.Context, call actors.EffectCall[actors.File]) (actors.None, error) {
 		return actors.None{}, files.Delete(ctx, pictures, call.In)
 	})
-	return runtime.Config{Types: []actors.AnyType{Boards, Directories, Inboxes}, Effects: []actors.Executor{deleteFile}, Policy: policy}
+	return runtime.Config{Effects: []actors.Executor{deleteFile}, Policy: policy}
 }
 
 func newSite(rt web.Runtime, pictures files.Store, key []byte) (s *site, err error) {

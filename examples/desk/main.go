@@ -50,7 +50,6 @@ type desk struct {
 func newDesk(ctx context.Context, db *sql.DB, st store.Store) (*desk, error) {
 	d := &desk{db: db, sessions: scs.New()}
 	rt, err := runtime.Open(ctx, st, runtime.Config{
-		Types:           []actors.AnyType{AllTickets, AllCount, MyTickets, MyCount, Threads},
 		Policy:          actors.Rules(slices.Concat(agentRules, d.listRules(), d.ticketRules())...),
 		InstallTriggers: true, // they count the changes of the tables, whichever program makes them
 	})

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/web"
@@ -25,7 +24,7 @@ func TestANameHasUpTo100Characters(t *testing.T) {
 
 func TestLargeSignInsAreRefusedWithoutReadingThem(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		live, err := web.New(runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{Boards}, Policy: policy}), webConfig)
+		live, err := web.New(runtimetest.OpenConfig(t, runtime.Config{Policy: policy}), webConfig)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -18,7 +18,7 @@ func main() {
 	ctx := runtime.ShutdownContext() // ends the program properly after Ctrl+C
 	db, err := sqlite.Open(ctx, "notes.db")
 	check(err)
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Boards}, Policy: policy})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: policy})
 	check(err)
 	live, err := web.New(rt, webConfig)
 	check(err)

@@ -13,7 +13,6 @@ import (
 
 	"github.com/alexedwards/scs/v2/memstore"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/web"
@@ -30,7 +29,7 @@ const (
 func openSite(t *testing.T) *webtest.Site {
 	t.Helper()
 	sessions.Store = memstore.NewWithCleanupInterval(0) // starts no goroutine, which would outlive the bubble
-	rt := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{Boards}, Policy: policy})
+	rt := runtimetest.OpenConfig(t, runtime.Config{Policy: policy})
 	live, err := web.New(rt, webConfig)
 	if err != nil {
 		t.Fatal(err)

@@ -46,7 +46,8 @@ func main() {
 var webConfig = web.Config{MaxBody: 4 << 10}
 
 func config(pause time.Duration) runtime.Config {
-	return runtime.Config{Types: []actors.AnyType{Purchases, Budgets}, Effects: executors(pause), Policy: policy}
+	// Only purchases use budgets, so those have no rule that would register them.
+	return runtime.Config{Types: []actors.AnyType{Budgets}, Effects: executors(pause), Policy: policy}
 }
 
 // routes gives each purchase an address of its own, which can be sent to the colleague who approves it.

@@ -197,7 +197,6 @@ func run(ctx context.Context, cfg config, out io.Writer, log *slog.Logger) error
 // runtimeConfig describes the shop's actors and live queries to the runtime. The shop and the operators' commands use the same one.
 func runtimeConfig(payments *PaymentClient, log *slog.Logger) runtime.Config {
 	return runtime.Config{
-		Types:           []actors.AnyType{Stocks, Carts, Orders, Offices, LatestOrders, Totals},
 		Actions:         []actors.CommitExecutor{sqlite.Action(SaveOrder, saveOrder)},
 		InstallTriggers: true,
 		Effects:         payments.Executors(),

@@ -17,7 +17,7 @@ import (
 func openRuntime(t *testing.T, policy actors.Policy) *runtimetest.Runtime {
 	t.Helper()
 	cfg := runtimeConfig(newPaymentClient("", ""), slog.New(slog.NewTextHandler(t.Output(), nil)))
-	cfg.Effects, cfg.Policy = nil, policy
+	cfg.Types, cfg.Effects, cfg.Policy = cfg.Policy.Types, nil, policy
 	rt := runtimetest.OpenConfig(t, cfg)
 	err := rt.DB.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
 		_, err := tx.ExecContext(ctx, tables)
