@@ -99,7 +99,7 @@ import (
 )
 
 func init() {
-	Feature.Types = append(Feature.Types, livequery.New("member_count", count, "members"))
+	Feature.Rules = append(Feature.Rules, livequery.New("member_count", count, "members").Readers(site.IsMember))
 }
 
 func count(ctx context.Context, tx *sql.Tx, _ site.TeamID) (n int, err error) {

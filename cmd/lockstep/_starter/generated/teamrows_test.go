@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/actors"
+
 	"example.com/myapp/features/deals"
 	"example.com/myapp/features/stages"
 	"example.com/myapp/internal/sitetest"
@@ -38,7 +40,7 @@ func TestRowsThatReferToEachOtherAreDeletedOnlyWithTheirTeam(t *testing.T) {
 }
 
 func TestEachQueryOfATeamFollowsItsMembersAndHasKeys(t *testing.T) {
-	for _, query := range slices.Concat(deals.Feature.Types, stages.Feature.Types) {
+	for _, query := range actors.Rules(slices.Concat(deals.Feature.Rules, stages.Feature.Rules)...).Types {
 		def := query.Definition()
 		sitetest.Want(t, def.Name+" follows memberships", slices.Contains(def.LiveQuery.RuleTables, "memberships"), true)
 		for _, name := range slices.Concat(def.LiveQuery.Tables, def.LiveQuery.RuleTables) {

@@ -44,8 +44,7 @@ var (
 )
 
 var Feature = site.Feature{
-	Menu:  site.MenuLink("Public chat", Path, "chat", nil),
-	Types: []actors.AnyType{Rooms},
+	Menu: site.MenuLink("Public chat", Path, "chat", nil),
 	Rules: []actors.Rule{
 		Rooms.Readers(func(ctx context.Context, _ string) error {
 			return actors.AllowIf(site.IsSignedIn(ctx))

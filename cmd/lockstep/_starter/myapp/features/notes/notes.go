@@ -71,8 +71,7 @@ var (
 )
 
 var Feature = site.Feature{
-	Menu:  site.MenuLink("Notes", "/notes", "note", nil),
-	Types: []actors.AnyType{Notes, OneNote},
+	Menu: site.MenuLink("Notes", "/notes", "note", nil),
 	Rules: []actors.Rule{
 		Notes.Readers(func(ctx context.Context, from NoteCursor) error {
 			return site.IsOwner(ctx, from.Owner)

@@ -73,7 +73,7 @@ func openApp(ctx context.Context, cfg config) (*App, error) {
 
 // runtimeConfig joins what the accounts need with the types, rules and jobs of all features.
 func (a *App) runtimeConfig() runtime.Config {
-	types := append(a.tables.Types(), OwnSessions)
+	var types []actors.AnyType
 	rules := slices.Concat(signInRules, linkRules, passwordRules, ownAccountRules, adminRules, a.tables.Rules())
 	jobs := []actors.JobExecutor{
 		SendLink.By(a.sendLink),

@@ -24,7 +24,6 @@ var (
 )
 
 var livePageFeature = Feature{
-	Types: []actors.AnyType{livePageActors},
 	Rules: []actors.Rule{
 		livePageActors.Readers(func(ctx context.Context, _ string) error { return actors.AllowIf(IsSignedIn(ctx)) }),
 	},

@@ -56,8 +56,7 @@ var (
 // teamFeature has the list of a user's teams, and the switcher. The features of a team need its middleware.
 func teamFeature() Feature {
 	return Feature{
-		Menu:  menuItem{label: "Teams", path: "/teams", icon: "building", isExact: true},
-		Types: []actors.AnyType{TeamsOfUser, switcherTeam},
+		Menu: menuItem{label: "Teams", path: "/teams", icon: "building", isExact: true},
 		Rules: []actors.Rule{
 			TeamsOfUser.Readers(func(ctx context.Context, viewer TeamViewer) error {
 				return actors.AllowIf(IsSignedIn(ctx) && viewer == teamViewerOf(ctx))

@@ -85,8 +85,7 @@ var (
 // membershipFeature is the page Members, on which owners manage their team.
 func membershipFeature() Feature {
 	return Feature{
-		Menu:  TeamMenu("Members", membershipsPath, "people", IsMember),
-		Types: []actors.AnyType{Memberships},
+		Menu: TeamMenu("Members", membershipsPath, "people", IsMember),
 		Rules: []actors.Rule{
 			Memberships.Readers(IsMember),
 			TeamSenders(LeaveTeam, isInTeam),
