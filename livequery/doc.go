@@ -6,7 +6,7 @@
 //
 //	func listOrders(ctx context.Context, tx *sql.Tx, status string) ([]Order, error) { … }
 //
-// The function's last argument is called the query's parameters. Add the query to runtime.Config.Types, and give it a rule in actors.Rules.
+// The function's last argument is called the query's parameters. Give the query a rule in actors.Rules, which also registers it.
 // A component shows its result, inside of an Object that names the parameters:
 //
 //	var OrderTable = views.Component1("order_table", Orders, orderTable)
@@ -14,6 +14,8 @@
 //	@views.Object(Orders.With("open")) {
 //		@OrderTable
 //	}
+//
+// If the parameters are struct{}, the component needs no Object.
 //
 // When any program changes one of the tables, each process calls the function once for each value of the parameters that its pages show,
 // and sends them the HTML that differs. Triggers count the changes: see runtime.Config.InstallTriggers. Without them, the query is

@@ -32,7 +32,7 @@ func ExampleNew() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{tasks}, InstallTriggers: true, Policy: actors.Rules(tasks.Public())})
+	rt, err := runtime.Open(ctx, db, runtime.Config{InstallTriggers: true, Policy: actors.Rules(tasks.Public())})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -29,5 +29,5 @@ func ExampleQuery_RuleReads() {
 		}
 		return actors.AllowIf(found)
 	}
-	_ = runtime.Config{Types: []actors.AnyType{TeamOrders}, Policy: actors.Rules(TeamOrders.Readers(isMember)), InstallTriggers: true}
+	_ = runtime.Config{Policy: actors.Rules(TeamOrders.Readers(isMember)), InstallTriggers: true}
 }

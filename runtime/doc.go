@@ -16,14 +16,14 @@
 //	db, err := sqlite.Open(ctx, "shop.db")
 //	…
 //	rt, err := runtime.Open(ctx, db, runtime.Config{
-//		Types:           []actors.AnyType{Orders, Carts}, // a live query and an actor type
 //		Policy:          actors.Rules(Orders.Readers(maySeeOrders), Carts.Readers(maySeeCart), Add.Senders(mayAdd)),
 //		InstallTriggers: true,
 //	})
 //	…
 //	defer rt.Close()
 //
-// A program with pages passes the runtime to web.New, and web.Live.Serve then runs it. Any other program calls [Runtime.Run] itself.
+// The rules register the live query Orders and the actor type Carts. A program with pages passes the runtime to web.New, and web.Live.Serve then
+// runs it. Any other program calls [Runtime.Run] itself.
 //
 // The messages for an actor are stored, and handled one at a time in the order in which they were stored. If a process dies, another one
 // takes over its work, so a handler can run more than once for a message. Only one of those attempts commits, even if the first process was

@@ -53,7 +53,7 @@ func Example() {
 		log.Fatal(err)
 	}
 	defer db.Close()
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Jars}, Policy: actors.Rules(Jars.Public(), Take.Public())})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: actors.Rules(Jars.Public(), Take.Public())})
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func ExampleRuntime_idempotency() {
 		log.Fatal(err)
 	}
 	defer db.Close()
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Jars}, Policy: actors.Rules(Jars.Public(), Take.Public())})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: actors.Rules(Jars.Public(), Take.Public())})
 	if err != nil {
 		log.Fatal(err)
 	}

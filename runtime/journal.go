@@ -36,7 +36,7 @@ func (rt *Runtime) checkJournals() error {
 	var problems []error
 	for typ, j := range rt.cfg.Journal {
 		if rt.program.Types[typ] == nil {
-			problems = append(problems, fmt.Errorf("Journal names actor type %q, which is not in Types", typ))
+			problems = append(problems, fmt.Errorf("Journal names actor type %q, which is not in Types and has no rule", typ))
 		}
 		if j.Revisions < 0 || j.Revisions > MaxJournalRevisions {
 			problems = append(problems, fmt.Errorf("Journal of %q has %d Revisions, must be 1 to %d", typ, j.Revisions, MaxJournalRevisions))

@@ -23,7 +23,7 @@ func (rt *Runtime) MarkChanged(ctx context.Context, tx actors.Tx, table string) 
 }
 
 // QueryGroup is a set of live queries that a library brings along, such as those of the dashboard. Each group has its own limit of
-// concurrent reads. An application lists its own queries in Config.Types instead.
+// concurrent reads. An application registers its own queries with their rules, or in Config.Types.
 type QueryGroup struct {
 	Queries []actors.AnyType
 	// Source is what the functions of the queries get in place of a transaction. Nil: they get a transaction.
@@ -52,7 +52,7 @@ func (rt engine) AddQueries(g QueryGroup) error {
 	return rt.queries.Add(group)
 }
 
-// splitTypes separates the live queries in Config.Types from the actor types.
+// splitTypes separates the live queries from the actor types.
 func splitTypes(all []actors.AnyType) (actorTypes, liveQueries []actors.AnyType) {
 	for _, typ := range all {
 		if typ.Definition().LiveQuery != nil {

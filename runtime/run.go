@@ -36,6 +36,7 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	if !rt.tasks.Start() {
 		return ErrRunning
 	}
+	rt.logTypesBeyondList(ctx)
 	call := &runCall{stopping: ctx.Done(), returned: make(chan struct{})}
 	rt.lastRun.Store(call)
 	defer close(call.returned)

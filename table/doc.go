@@ -52,7 +52,7 @@
 // # Live pages
 //
 // [NewList] defines the live query for a page of a list, [NewOne] that for one row, and [NewChoices] that for a combobox. They know their
-// tables from the Def. As with any live query, add each to runtime.Config.Types, give it a rule, and show it in a component:
+// tables from the Def. As with any live query, give each a rule, and show it in a component:
 //
 //	var (
 //		Products     = table.NewList("products", productRows, productRows.List)

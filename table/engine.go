@@ -45,7 +45,7 @@ type Config struct {
 	Frame func(title string) templ.Component
 }
 
-// Engine does the work of all tables that needs a runtime: it exports, imports, and deletes the files that no row has. Give its Types,
+// Engine does the work of all tables that needs a runtime: it exports, imports, and deletes the files that no row has. Give its
 // Rules and Jobs to the runtime, and then call [Engine.Attach]. It is safe for concurrent use after that.
 type Engine struct {
 	cfg     Config
@@ -106,7 +106,7 @@ func (cfg Config) importNamed(name string) *importpage.List {
 	return nil
 }
 
-// Types returns the live queries of the imports, for runtime.Config.Types.
+// Types returns the live queries of the imports. Only a runtime without [Engine.Rules] needs them in runtime.Config.Types.
 func (e *Engine) Types() []actors.AnyType {
 	var types []actors.AnyType
 	for _, imp := range e.cfg.Imports {

@@ -107,7 +107,6 @@ func openGarden(ctx context.Context, address string, store files.Store) (*garden
 		return nil, err
 	}
 	rt, err := runtime.Open(ctx, db.Store, runtime.Config{
-		Types: append(engine.Types(), Plants),
 		Policy: actors.Rules(append(engine.Rules(),
 			Plants.Readers(isGardener),
 			web.Senders(AddPlant, func(r *http.Request, _ Plant) error { return actors.AllowIf(gardenerOf(r.Context()) != "") }),

@@ -48,7 +48,7 @@ const createRecipes = `
 var (
 	perKitchen = table.Scope[KitchenID]{Column: "kitchen", Of: func(r *http.Request) KitchenID { return KitchenID(r.PathValue("kitchen")) }}
 
-	// A page offers these with views.Combobox and cookChoices.In(kitchen). They need an entry in Types, and a rule.
+	// A page offers these with views.Combobox and cookChoices.In(kitchen). They need a rule.
 	cookChoices = table.NewChoices[string]("cook_choices", perKitchen, table.Source{Table: "cooks", Label: "name"})
 
 	recipeRows = table.New[Recipe](perKitchen, table.Def{

@@ -92,7 +92,7 @@ func TestOwnFilterCanHaveTheNamesOfTheState(t *testing.T) {
 			q.Where("t.subject > ?", f.From)
 			return q
 		})
-		p.types, p.rules = append(p.types, list), append(p.rules, list.Readers(p.ask))
+		p.rules = append(p.rules, list.Readers(p.ask))
 		p.routes = append(p.routes, func(s site, router table.Router) {
 			router.Handle("GET /teams/{team}/period.csv", list.Export(s.live, s.engine, func(r *http.Request) period {
 				return period{ListState: h.tickets.StateOf(r), From: r.FormValue("from")}

@@ -78,8 +78,7 @@ type Filter[S ~string] interface {
 	listState() ListState[S]
 }
 
-// List is the live query for one page of a list. Like a livequery.Query, it is an actors.AnyType for runtime.Config.Types, and an
-// actors.Observed for components.
+// List is the live query for one page of a list. Like a livequery.Query, it is an actors.Observed for components, and its rule registers it.
 type List[F Filter[S], T any, S ~string] struct {
 	actors.Observed[Page[T], Page[T]]
 	query func(F) Query[T]

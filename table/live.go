@@ -79,9 +79,9 @@ func ruleWithoutType[S ~string](may func(context.Context, S) error) scopeRule {
 
 // readers returns the rule of a live query whose parameters are scoped.
 func readers(query actors.AnyType, who *audience, may scopeRule) actors.Rule {
-	subject := rule.Subject{Right: rule.Read, Type: query.Definition().Name}
-	if may == nil {
-		return rule.New(subject, nil)
+	var decide rule.Func
+	if may != nil {
+		decide = rule.ByInput(func(ctx context.Context, _ string, p scoped) error { return who.admit(ctx, p, may) })
 	}
-	return rule.New(subject, rule.ByInput(func(ctx context.Context, _ string, p scoped) error { return who.admit(ctx, p, may) }))
+	return rule.NewFor(query.Definition(), rule.Read, "", decide)
 }

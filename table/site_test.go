@@ -50,7 +50,6 @@ type site struct {
 
 // program is what a site is made of. A test can change it before the site opens.
 type program struct {
-	types   []actors.AnyType
 	rules   []actors.Rule
 	imports map[string]table.Import
 	routes  []func(site, table.Router)
@@ -134,7 +133,7 @@ func (s *site) open(p *program) {
 	must(t, err)
 	logger := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
 	s.rt, err = runtime.Open(ctx, db.Store, runtime.Config{
-		Types: slices.Concat(p.types, s.engine.Types()), Jobs: s.engine.Jobs(), Policy: actors.Rules(slices.Concat(p.rules, s.engine.Rules())...),
+		Jobs: s.engine.Jobs(), Policy: actors.Rules(slices.Concat(p.rules, s.engine.Rules())...),
 		InstallTriggers: !p.isIdle, Logger: logger,
 	})
 	must(t, err)
@@ -190,7 +189,7 @@ func addList[T any](p *program, name string, of *table.Table[T, teamID]) {
 	showPage := views.Component1("page", list, func(page table.Page[T]) templ.Component { return jsonOf(page.Rows) })
 	showRow := views.Component1("row", one, func(row T) templ.Component { return jsonOf(row) })
 	imp := table.NewImport(name, "Records", of, p.ask, table.MayUpdate(p.askFor("update")), table.MayUndo(p.askFor("undo")))
-	p.types, p.rules, p.imports[name] = append(p.types, list, one), append(p.rules, list.Readers(p.ask), one.Readers(p.ask)), imp
+	p.rules, p.imports[name] = append(p.rules, list.Readers(p.ask), one.Readers(p.ask)), imp
 
 	p.routes = append(p.routes, func(s site, router table.Router) {
 		path := "/teams/{team}/" + name
@@ -211,7 +210,7 @@ func addList[T any](p *program, name string, of *table.Table[T, teamID]) {
 // addChoices serves /teams/{team}/choices/NAME, which has the labels for the search q, or the label of the row with an id.
 func (p *program) addChoices(all map[string]*table.Choices[teamID]) {
 	for _, choices := range all {
-		p.types, p.rules = append(p.types, choices), append(p.rules, choices.Readers(p.ask))
+		p.rules = append(p.rules, choices.Readers(p.ask))
 	}
 	p.routes = append(p.routes, func(s site, router table.Router) {
 		router.Handle("GET /teams/{team}/choices/{name}", s.live.Page(func(r *http.Request) (templ.Component, error) {

@@ -87,7 +87,7 @@ func (h *helpdesk) defineTickets(p *program) {
 		h.choiceReads.Add(1)
 		return p.ask(ctx, team)
 	}
-	p.types, p.rules = append(p.types, h.toTopic, h.filters), append(p.rules, h.toTopic.Readers(countAndAsk), h.filters.Readers(p.ask))
+	p.rules = append(p.rules, h.toTopic.Readers(countAndAsk), h.filters.Readers(p.ask))
 	addList(p, "tickets", h.tickets)
 	h.log = addLogs(p, "tickets", h.tickets)
 }

@@ -113,7 +113,7 @@ func (w *workshop) define(p *program, options []func(*workshop, *table.Def)) {
 	toOrder := table.NewChoices[string]("order_choices", scope, table.Source{Table: "orders", Label: "subject"})
 	toCategory := table.NewChoices[string]("part_choices", scope, table.Source{Table: "categories", Label: "name"})
 	w.choices["order"] = toOrder
-	p.types, p.rules = append(p.types, toOrder), append(p.rules, toOrder.Readers(p.ask))
+	p.rules = append(p.rules, toOrder.Readers(p.ask))
 	w.photos = table.New[photo](scope, table.Def{
 		Name: "photos", Alias: "o", References: table.References{"order_id": toOrder}, Follows: []string{"order_id"},
 	})
@@ -150,7 +150,7 @@ func (w *workshop) define(p *program, options []func(*workshop, *table.Def)) {
 // addLogs serves /teams/{team}/NAME/history/{id}.
 func addLogs[T any](p *program, name string, of *table.Table[T, teamID]) logs {
 	l := logs{table.NewHistory("history_of_"+name, of), table.NewDeleted("deleted_"+name, of)}
-	p.types, p.rules = append(p.types, l.history, l.deleted), append(p.rules, l.history.Readers(p.ask), l.deleted.Readers(p.ask))
+	p.rules = append(p.rules, l.history.Readers(p.ask), l.deleted.Readers(p.ask))
 	show := views.Component1("history", l.history, func(page table.Page[table.Change]) templ.Component { return jsonOf(page.Rows) })
 	p.routes = append(p.routes, func(s site, router table.Router) {
 		router.Handle("GET /teams/{team}/"+name+"/history/{id}", s.live.Page(func(r *http.Request) (templ.Component, error) {

@@ -1,8 +1,7 @@
 // Package views has the parts of a templ page that stay current with a live query or an actor, and the forms that change them.
 // Most pages need [Script], [Object], [Component1] and [List], and most forms [DefineForm], [Field] and [FieldError].
 //
-// A component is a template that Lockstep can render again by itself. You make one by connecting a template to a live query. An [Object]
-// is the part of a page that subscribes to the query, and it encloses the components that show the result:
+// A component is a template that Lockstep can render again by itself. You make one by connecting a template to a live query:
 //
 //	var (
 //		Contacts    = livequery.New("contacts", listContacts, "contacts")
@@ -17,16 +16,15 @@
 //			@views.FieldError("name")
 //			<button>Add</button>
 //		}
-//		@views.Object(Contacts.With(struct{}{})) {
-//			@ContactList
-//		}
+//		@ContactList
 //	}
 //
 // When a commit changes the table, the server renders the component again and sends an update to all pages that show it. [Script] loads
-// the client that applies these updates, and usually stands in the head of the layout. Only components are live: other HTML in an Object
-// is rendered once, when the page loads. The form of [DefineForm] is handled by web.WriteCommand.
+// the client that applies these updates, and usually stands in the head of the layout. Only components are live: other HTML is rendered
+// once, when the page loads. The form of [DefineForm] is handled by web.WriteCommand.
 //
-// An Object shows an actor in the same way. The arguments of its components are then observables of the actor (see actors.Observable).
+// If a query has parameters, an [Object] around its components names them, as in views.Object(Orders.With("open")). An Object names an
+// actor in the same way. The arguments of its components are then observables of the actor (see actors.Observable).
 // [Value] shows one observable as text, and [Form] sends the actor a message:
 //
 //	var Summary = views.Component2("summary", Items, Status, summary) // templ summary(items []Item, status string)

@@ -30,8 +30,11 @@ func Value[S, V any](o *actors.SharedType[S, V]) templ.Component {
 //go:noinline
 func valueComponent(def *actors.Definition, p *untyped.Projection) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		f := frameOf(ctx)
-		if err := f.check("value "+def.Name+"."+p.Name, def); err != nil {
+		f, what := frameOf(ctx), "value "+def.Name+"."+p.Name
+		if f.lacksOnlyObject(def) {
+			return f.renderInObject(ctx, w, what, def, valueComponent(def, p).Render)
+		}
+		if err := f.check(what, def); err != nil {
 			return err
 		}
 		name := f.add(valueTarget(p))

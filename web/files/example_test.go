@@ -52,7 +52,7 @@ func Example() {
 	defer func() { _ = db.Close() }()
 	quiet := slog.New(slog.DiscardHandler)
 	policy := actors.Rules(Profiles.Public(), SetPhoto.Public())
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Profiles}, Policy: policy, Logger: quiet})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: policy, Logger: quiet})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -4,7 +4,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/web"
@@ -13,7 +12,7 @@ import (
 
 func TestAnotherWindowSeesAndStopsTheAnswer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		rt := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{Chats}, Policy: policy})
+		rt := runtimetest.OpenConfig(t, runtime.Config{Policy: policy})
 		live, err := web.New(rt, web.Config{})
 		check(t, err)
 		site := webtest.Serve(t, live, routes(live))

@@ -73,7 +73,7 @@ type auction struct {
 
 // openAuction serves the auction with an empty database. Call it in a synctest bubble.
 func openAuction(t *testing.T) *auction {
-	a := &auction{t: t, rt: runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{Lots}, Policy: policy})}
+	a := &auction{t: t, rt: runtimetest.OpenConfig(t, runtime.Config{Policy: policy})}
 	a.users = &testAccounts{users: map[string]User{"ada": {Name: "ada"}, "bob": {Name: "bob", Plan: "dealer"}, "sam": {Name: "sam", Staff: true}}}
 	a.build(oldKey)
 	a.site = webtest.Serve(t, a.live, a.routes)

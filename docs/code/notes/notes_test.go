@@ -8,7 +8,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/web"
@@ -25,7 +24,7 @@ func trustHeader(next http.Handler) http.Handler {
 // withNotebook runs a test in a synctest bubble, with an empty database.
 func withNotebook(t *testing.T, test func(t *testing.T, rt *runtimetest.Runtime, visitor func(name string) *webtest.Visitor)) {
 	synctest.Test(t, func(t *testing.T) {
-		rt := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{Notebooks, Inboxes}, Policy: policy})
+		rt := runtimetest.OpenConfig(t, runtime.Config{Policy: policy})
 		live, err := web.New(rt, web.Config{Identify: func(r *http.Request) web.Identity { return web.Identity{Principal: userOf(r.Context())} }})
 		if err != nil {
 			t.Fatal(err)

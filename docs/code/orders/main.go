@@ -48,7 +48,6 @@ func main() {
 	pool := must(pgxpool.New(ctx, os.Getenv("DATABASE_URL")))
 	store := must(postgres.New(ctx, pool, postgres.Config{}))
 	rt := must(runtime.Open(ctx, store, runtime.Config{
-		Types:           []actors.AnyType{Orders},
 		Policy:          actors.Rules(Orders.Public(), PayOrder.Public()),
 		InstallTriggers: true,
 	}))

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/web/webtest"
@@ -51,7 +50,7 @@ func serve(t *testing.T) *webtest.Site {
 	db := must(sqlite.New(ctx, pool, sqlite.Config{}))
 	t.Cleanup(func() { _ = db.Close() })
 	rt := must(runtime.Open(ctx, db, runtime.Config{
-		Types: []actors.AnyType{Threads, Stored}, InstallTriggers: true, Policy: policy, Logger: slog.New(slog.DiscardHandler),
+		InstallTriggers: true, Policy: policy, Logger: slog.New(slog.DiscardHandler),
 	}))
 	stopped := make(chan error)
 	go func() { stopped <- rt.Run(ctx) }()

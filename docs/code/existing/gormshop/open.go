@@ -104,7 +104,7 @@ func Start(ctx context.Context, db Database, migrations fs.FS) (*runtime.Runtime
 		return nil, fmt.Errorf("migrate: %w", err)
 	}
 	return runtime.Open(ctx, db.Store, runtime.Config{
-		Types:           []actors.AnyType{ProductByCode, Suppliers},
+		Types:           []actors.AnyType{Suppliers},
 		Actions:         []actors.CommitExecutor{db.Restock},
 		Policy:          actors.Rules(ProductByCode.Public(), Buy.Public()),
 		InstallTriggers: true, // also after a migration has replaced a table

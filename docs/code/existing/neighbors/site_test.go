@@ -47,7 +47,6 @@ type stack func(handlers) http.Handler
 func openSite(t *testing.T, route stack, show web.PageFunc) *site {
 	s := &site{}
 	rt := runtimetest.OpenConfig(t, runtime.Config{
-		Types:  []actors.AnyType{Rooms},
 		Logger: slog.New(slog.DiscardHandler),
 		Policy: actors.Rules(Rooms.Readers(isUser), SetTopic.Senders(func(ctx context.Context, room string, _ Change) error {
 			return isUser(ctx, room)

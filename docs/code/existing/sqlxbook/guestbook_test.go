@@ -40,7 +40,7 @@ func start(t *testing.T) (*sqlx.DB, *web.Live) {
 	db, err := postgres.Open(t.Context(), dsn)
 	must(t, err)
 	t.Cleanup(func() { must(t, db.Close()) })
-	rt, err := runtime.Open(t.Context(), db, runtime.Config{Types: []actors.AnyType{Entries}, Policy: Policy, InstallTriggers: true})
+	rt, err := runtime.Open(t.Context(), db, runtime.Config{Policy: Policy, InstallTriggers: true})
 	must(t, err)
 	t.Cleanup(func() { must(t, rt.Close()) })
 	live, err := web.New(rt, web.Config{Keys: [][]byte{make([]byte, 32)}})

@@ -7,7 +7,6 @@ import (
 	"os"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/web"
@@ -15,7 +14,6 @@ import (
 
 func openLockstep(ctx context.Context, db store.Store) (*runtime.Runtime, *web.Live, error) {
 	rt, err := runtime.Open(ctx, db, runtime.Config{
-		Types:           []actors.AnyType{Tasks},
 		Policy:          policy,
 		InstallTriggers: true,
 	})
