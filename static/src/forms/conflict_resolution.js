@@ -6,7 +6,7 @@ import { discardEntry, hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
-import { baseOf } from "../page/base.js";
+import { baseOf, tie } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden_rendered.js";
 import { attribute } from "../page/html.js";
@@ -159,6 +159,7 @@ export function takeDefault(field, saved) {
 	if (!rendered) return;
 	setDefault(rendered, saved);
 	restore(rendered, entered(saved));
+	if (field.localName === "textarea") tie(rendered, field); // its default is a new text node, in the page and in the base
 }
 
 /**

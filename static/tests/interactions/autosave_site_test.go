@@ -48,7 +48,7 @@ type memoPad struct {
 }
 
 func (p *memoPad) store(m memo) {
-	m.Title = strings.TrimSpace(m.Title)
+	m.Title, m.Body = strings.TrimSpace(m.Title), strings.TrimRight(m.Body, "\t")
 	p.Memo, p.Bodies = m, append(p.Bodies, m.Body)
 }
 
@@ -144,7 +144,7 @@ func newMemoSite(t *testing.T) *memoSite {
 		t.Fatal(err)
 	}
 	layout := func(r *http.Request, body templ.Component) templ.Component {
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Memo</title><meta name="viewport" content="width=device-width">`,
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Memo</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(), `</head><body data-ls-visit="/"`,
 			templ.Attributes{"data-ls-merge": r.URL.Query().Has("merge")}, `>`, views.Flash(), body,
 			`<p><a id="away" href="/other">Away</a> <a id="same" href="?page=2">Same</a></p></body></html>`)

@@ -244,3 +244,20 @@ func TestAutosaveShowsAnErrorOnlyAtItsField(t *testing.T) {
 		fixture.WantJS(t, p, `[`+status+`, ...spoken]`, "Not saved: Title,Not saved: Title: No <exclamations>.")
 	})
 }
+
+func TestAutosavedTextareaFollowsUpdatesAfterItsHandlerHasUndoneAnEntry(t *testing.T) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
+		for _, page := range []string{"/live/plain?merge", "/live/edit?merge"} {
+			s.start(p, page)
+			insert(p, "#body", "\t") // the handler trims it
+			p.WaitText(savingStatus, "Saved")
+			p.Eval(`document.activeElement.blur()`, nil)
+			p.WaitFor(`document.querySelector("#body").defaultValue === "B\t"`)
+			for _, body := range []string{"Ann", "Ben"} {
+				s.change(p, func(m *memo) { m.Body = body })
+				fixture.WantJS(t, p, `document.querySelector("#body").value`, body)
+			}
+		}
+		p.Quiet()
+	})
+}
