@@ -134,7 +134,7 @@ func newSite(t *testing.T, bodyAttribute string) *site {
 		if view, ok := map[string]templ.Component{"/live": liveView, "/auto": autoView, "/plain": invoiceForm(f, "/plain")}[r.URL.Path]; ok {
 			body = fixture.Within(views.Object(theFolder), view)
 		}
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Invoice</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Invoice</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/" `, bodyAttribute, `>`, body, `<a id="away" href="/other">Away</a></body></html>`), err
 	}
 	r := chi.NewRouter()

@@ -76,7 +76,7 @@ function onSubmit({ target }) {
 
 /**
  * Returns the hidden inputs that scripts have added for this submit or an earlier one, such as the token of a payment
- * provider. The next submit gets new ones. A form with data-ls-merge has none.
+ * provider. The next submit gets new ones. A merged form has none.
  * @param {HTMLFormElement} form
  * @returns {HTMLInputElement[]}
  */
@@ -89,8 +89,8 @@ export function addedForSubmit(form) {
 }
 
 /**
- * Returns the entries that a script has added to a form as further hidden inputs, such as tags, or in rows. A form
- * with data-ls-merge has none, because all that scripts add to it is theirs to remove.
+ * Returns the entries that a script has added to a form as further hidden inputs, such as tags, or in rows. A merged
+ * form has none, because all that scripts add to it is theirs to remove.
  * @param {HTMLFormElement} form
  * @returns {Element[]} for each the input, or what was added around it
  */

@@ -6,9 +6,13 @@ import { inert } from "./html.js";
 
 /** Selects the wrappers of widgets that are built again when their HTML changes. */
 export const WHOLE = "[data-ls-whole]";
-/** Selects the elements that turn the merge on. */
-export const MERGED = `[data-ls-merge]:not([data-ls-merge=false]),${WHOLE}`;
-const SWITCH = `[data-ls-merge],${WHOLE}`;
+/** Selects the elements that turn the merge off. */
+export const MERGE_OFF = "[data-ls-merge=false]";
+// The copy of a body has no parent, so a selector could not ask its html element.
+const BODY = document.documentElement.matches(MERGE_OFF) ? "" : `body:not(${MERGE_OFF}),`;
+/** Selects the elements that turn the merge on. The body does, unless it or the html element turns it off. */
+export const MERGED = `${BODY}[data-ls-merge]:not(${MERGE_OFF}),${WHOLE}`;
+const SWITCH = `${BODY}[data-ls-merge],${WHOLE}`;
 
 /** @type {WeakMap<Node, any>} */
 const twins = new WeakMap();

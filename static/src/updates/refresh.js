@@ -4,7 +4,7 @@
 import { FORM, copyErrors } from "../fields/errors.js";
 import { EDITOR } from "../fields/fields.js";
 import { locksOf } from "../fields/locks.js";
-import { MERGED, baseOf, isMerged, remember, tie, twinOf } from "../page/base.js";
+import { MERGED, MERGE_OFF, baseOf, isMerged, remember, tie, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { SCOPE, inert } from "../page/html.js";
 import { hasEarlierScripts } from "../page/scripts.js";
@@ -18,8 +18,8 @@ const ADDED = "[data-ls-outcome],[data-ls-conflict],[data-ls-kept],input[name^=_
 /** Selects the elements whose content is the client's. */
 export const OWN = `${ADDED},[data-ls-error],[data-ls-flash]`;
 /** Selects what is compared as the page has it. The content of an editor is its value. */
-const UNMERGED = `${OWN},[data-ls-merge=false],${EDITOR}`;
-/** The same in a form without data-ls-merge. Scripts disable its buttons, and rely on a refusal to undo that. */
+const UNMERGED = `${OWN},${MERGE_OFF},${EDITOR}`;
+/** The same in a form that is not merged. Scripts disable its buttons, and rely on a refusal to undo that. */
 const UNMERGED_IN_FORM = `${UNMERGED},${PLACE},button:not([type=button]),input[type=submit]`;
 
 /** The attributes that are compared as the page has them, by selector. */
@@ -41,9 +41,9 @@ export const formsOutsideComponents = (root) =>
 /** Takes the first bases. Called once, before other scripts change the page. */
 export function rememberPage() {
 	rememberIn(document.documentElement);
-	if (document.querySelector(MERGED) && hasEarlierScripts()) {
+	if (document.querySelector(MERGED) && document.querySelector(`${SCOPE},${FORM}`) && hasEarlierScripts()) {
 		console.warn(
-			"Lockstep: a script of this page can have run before the client, and data-ls-merge takes its changes for the " +
+			"Lockstep: a script of this page can have run before the client, and updates take its changes for the " +
 				"server's. Put views.Script first, and load the other scripts with defer.",
 		);
 	}

@@ -120,13 +120,13 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 		t.Fatal(err)
 	}
 	page := func(*http.Request) (templ.Component, error) {
-		return fixture.Parts(`<!doctype html><html lang="en"><title>Basket</title>`, views.Script(), `<body>`, fixture.Within(views.Object(baskets.Ref("a")), basketView)), nil
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><title>Basket</title>`, views.Script(), `<body>`, fixture.Within(views.Object(baskets.Ref("a")), basketView)), nil
 	}
 	choices := func(*http.Request) (templ.Component, error) { // a component inside of a form
 		chosen := fixture.Within(chooseGoods.Form("/choices"), func(ctx context.Context) templ.Component {
 			return fixture.Parts(fixture.Within(views.Object(baskets.Ref("a")), basketChoices), `<p id="was">`, views.Was(ctx, "names"), `</p>`)
 		})
-		return fixture.Parts(`<!doctype html><html lang="en"><title>Choices</title>`, views.Script(), `<body>`, chosen), nil
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><title>Choices</title>`, views.Script(), `<body>`, chosen), nil
 	}
 	r := chi.NewRouter()
 	r.Use(live.Middleware)

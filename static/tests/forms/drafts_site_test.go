@@ -66,7 +66,7 @@ func openMemoSite(t *testing.T, p fixture.Window, content func(query url.Values)
 		if address.Path == "/" {
 			body = fixture.Within(views.Object(fixture.Desks.Ref("a")), content(address.Query()))
 		}
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Memos</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Memos</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/">`, views.Flash(), `<h1>`, templ.EscapeString(address.RequestURI()), `</h1><a id="away" href="/away">Away</a>`,
 			body, `</body></html>`), nil
 	}

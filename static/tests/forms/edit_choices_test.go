@@ -74,7 +74,7 @@ func withOtherEditSite(t *testing.T, test func(t *testing.T, s fixture.EditSite,
 			case "/live/saving":
 				inRoot = fixture.Within(views.Object(fixture.TheCard), savingContactView)
 			}
-			return fixture.Parts(`<!doctype html><html lang="en"><head>`, head, `<title>Contact</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+			return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head>`, head, `<title>Contact</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 				`</head><body>`, views.Flash(), `<main data-ls-visit><a id="tab" href="?tab=2">Tab</a><b id="shown">`, web.PageURL(r).Query().Get("tab"), `</b>`,
 				inRoot, `</main>`, beside, `</body></html>`), err
 		}

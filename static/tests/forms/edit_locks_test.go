@@ -88,7 +88,7 @@ func withLockSite(t *testing.T, test func(t *testing.T, s fixture.EditSite, p fi
 			if chi.URLParam(r, "kind") == "plain" {
 				body = lockForm(chi.URLParam(r, "name"), card.Contact, r.URL.Path)
 			}
-			return fixture.Parts(`<!doctype html><html lang="en"><head><title>Contact</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+			return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Contact</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 				`</head><body>`, views.Flash(), fixture.Within(views.Object(fixture.TheCard), body), `</body></html>`), err
 		}
 		target := func(*http.Request) (actors.Ref[fixture.ContactCard], error) { return fixture.TheCard, nil }

@@ -44,7 +44,7 @@ func newEditSite(t *testing.T, isMerged bool) fixture.EditSite {
 			}
 			body = fixture.Within(views.Object(fixture.TheCard), fixture.ContactForm(card.Contact, r.URL.Path))
 		}
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>`, r.URL.Path, `</title><meta name="viewport" content="width=device-width">`,
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>`, r.URL.Path, `</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/"`, merge, `>`, views.Flash(), body, `<a id="away" href="/other">Away</a></body></html>`), nil
 	}

@@ -79,7 +79,7 @@ func TestVisitsShowDataScriptsUnderTrustedTypes(t *testing.T) {
 		st.Mux.HandleFunc("GET /shop/", func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Security-Policy", withHandlers)
 			data := fmt.Sprintf(`<script type="application/ld+json">%q</script>`, r.URL.RequestURI())
-			_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>Shop</title><link rel="icon" href="data:,">%[1]s`+ // the page shows whether it arrived
+			_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false"><head><title>Shop</title><link rel="icon" href="data:,">%[1]s`+ // the page shows whether it arrived
 				`<script type="module" src="/lockstep/static/%[2]s/lockstep.js"></script></head><body data-ls-visit="/" onclick="void %[3]d">%[1]s`+
 				`<a id="tea" href="/shop/tea">Tea</a> <a id="green" href="?green">Green</a></body></html>`, data, static.Digest(), len(r.URL.RequestURI()))
 		})

@@ -18,7 +18,7 @@ func serveWithOthers(t *testing.T, st *fixture.Stub, pages map[string]string) {
 	st.Mux.Handle("GET /npm/", files)
 	st.Mux.HandleFunc("GET /with/{name}", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>%[3]s</title>
+		fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false"><head><title>%[3]s</title>
 <script type="module" src="/npm/@hotwired/turbo/dist/turbo.es2017-esm.js"></script>
 <script src="/npm/htmx.org/dist/htmx.js"></script>
 <link rel="stylesheet" href="/lockstep/static/%[1]s/lockstep.css">
@@ -188,7 +188,7 @@ func TestR20BoostedLinksKeepOneSubscriptionForEachScope(t *testing.T) {
 			st.Mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t)))))
 			st.Mux.HandleFunc("GET /page/{name}", func(w http.ResponseWriter, r *http.Request) {
 				name := r.PathValue("name")
-				fmt.Fprintf(w, `<!doctype html><html><head><title>Page</title><link rel="icon" href="data:,">
+				fmt.Fprintf(w, `<!doctype html><html data-ls-merge="false"><head><title>Page</title><link rel="icon" href="data:,">
 					<script type="module" src="/lockstep/static/%s/lockstep.js"></script>%s</head>
 					<body %s><h1>%s</h1><a id="home" href="/page/B">B</a>%s</body></html>`, static.Digest(), n.Script, n.Body, name,
 					fixture.Scope(name, "1", `<b data-ls="k`+name+`">1</b>`)+fixture.Scope("C", "1", `<i data-ls="kC">1</i>`))

@@ -56,7 +56,7 @@ func TestK1_VisitKeepsWidgetsInComponentsAndDropsAddedPages(t *testing.T) {
 			} else if r.FormValue("q") != "" {
 				rows = `<li>found</li>`
 			}
-			_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>list</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+			_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false"><head><title>list</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 				</head><body data-ls-visit data-ls-merge><a id="find" href="?q=1">find</a><main>%s<ul data-ls-more>%s</ul></main>%s</body></html>`,
 				static.Digest(), fixture.Scope("A", "1", `<p data-ls="k"><b>a</b>1</p>`), rows, fixture.FenceScope)
 		})
@@ -118,7 +118,7 @@ func TestK1_NodeOfAScriptStaysInAMergeThatWasTurnedOnLater(t *testing.T) {
 		st := fixture.NewStub(t, "")
 		page := func(attribute, body string) http.HandlerFunc {
 			return func(w http.ResponseWriter, _ *http.Request) {
-				_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>page</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+				_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false"><head><title>page</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 					</head><body data-ls-visit="/" %s>%s</body></html>`, static.Digest(), attribute, body)
 			}
 		}

@@ -161,7 +161,7 @@ func kanbanPage(r *http.Request) (templ.Component, error) {
 				wrapParts(views.Pending(), `<p>sending</p>`)), `</div>`,
 		)
 	}
-	return joinParts(`<!doctype html><html lang="en"><head><title>Board</title>`, views.Script(), `</head><body><main>`, content, `</main></body></html>`), nil
+	return joinParts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Board</title>`, views.Script(), `</head><body><main>`, content, `</main></body></html>`), nil
 }
 
 // serveKanban starts the server, makes the window load testdata/pending.js in each page, and returns the address below which the boards are.
