@@ -1,7 +1,6 @@
 package views
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"html"
@@ -68,8 +67,10 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 	return e.showConflicts(settleValues(page.fillFields(content)), again.Conflicts), again.Hidden, nil
 }
 
-// describeWithOptions is describe after each select has got an option for its stored value. It first returns the content with these.
+// describeWithOptions is describe after each select has got an option for its stored value, and each file input a base. It first returns the
+// content with these.
 func (e editForm) describeWithOptions(content []byte, firstField int) ([]byte, *editform.Rendering, []byte) {
+	content = e.markFileInputs(content)
 	rendering, filled := e.describe(content, firstField)
 	if names := rendering.SelectsWithoutValue(); len(names) > 0 {
 		content = withEmptyOptions(content, names)
@@ -129,15 +130,12 @@ func (e editForm) place() editform.Place {
 
 // describeStored renders the content of the form a second time, without the rows and the entries of the request.
 func (e editForm) describeStored(ctx context.Context) (*editform.Rendering, error) {
-	page := *e.frame.page
-	page.Outcome, page.fields, page.errorPlaces = nil, nil, nil
-	page.form = &openForm{input: e.input, inComponent: page.form.inComponent, scope: page.form.scope}
-	e.frame.page = &page
-	var content bytes.Buffer
-	if err := e.children.Render(e.frame.in(templ.ClearChildren(ctx)), &content); err != nil {
+	pristine, content, err := e.frame.renderWithoutOutcome(ctx, e.children)
+	if err != nil {
 		return nil, err
 	}
-	_, stored, _ := e.describeWithOptions(content.Bytes(), 0)
+	e.frame = pristine
+	_, stored, _ := e.describeWithOptions(content, 0)
 	return stored, nil
 }
 

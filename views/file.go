@@ -3,6 +3,7 @@ package views
 import (
 	"context"
 	"html"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/internal/form"
@@ -17,7 +18,10 @@ type KeptFile struct {
 	Handle string // valid for this visitor, form and field, until web.Config.FileAge has passed
 }
 
-var textKeepFile = texts.New("Keep “{name}”")
+var (
+	textKeepFile = texts.New("Keep “{name}”")
+	textSomeFile = texts.New("(a file)")
+)
 
 // fileAttribute marks a file input whose [Field] was given the stored files. Its value is a mark of them, a space and their names, or "" if
 // there are none.
@@ -38,6 +42,26 @@ func storedFileAttribute(value any) string {
 		text = string(form.MarkOf(strings.Join(keys, " "), "")) + " " + strings.ToValidUTF8(strings.Join(names, ", "), "\uFFFD")
 	}
 	return " " + fileAttribute + `="` + html.EscapeString(text) + `"`
+}
+
+// markFileInputs gives a fileAttribute to the file inputs in the content of an edit form. Field replaces it if it was given the stored files.
+// Any other input stands for no stored file, so it has a conflict with each one, whose name is not known. A row has its base in its item.
+func (e editForm) markFileInputs(content []byte) []byte {
+	if len(e.input.Files()) == 0 {
+		return content
+	}
+	out := editor{text: content}
+	for t := range tags(content) {
+		if kindOf(content, t) != "file" {
+			continue
+		}
+		name, _ := t.attribute(content, "name")
+		_, isMarked := t.attribute(content, fileAttribute)
+		if !isMarked && slices.Contains(e.input.Files(), name) {
+			out.change(t, " "+fileAttribute+`="- `+html.EscapeString(e.frame.page.translate(textSomeFile))+`"`)
+		}
+	}
+	return out.result()
 }
 
 // showKeptFiles adds the kept files to the content of a form, each behind its input or the label around that. Such an input is

@@ -130,7 +130,9 @@ func (w *fieldWriter) writeField(t tag, f field) {
 		return
 	case "password":
 	case "file":
-		add += storedFileAttribute(f.value)
+		if stored := storedFileAttribute(f.value); stored != "" {
+			add, remove = add+stored, append(remove, fileAttribute)
+		}
 		if _, own := t.attribute(w.text, "accept"); !own && f.accept() != "" {
 			add += ` accept="` + html.EscapeString(f.accept()) + `"`
 		}

@@ -112,7 +112,11 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 	if !s.IsFixed {
 		s.Locked = lockedChoices(n.values)
 	}
-	if stored, ok := r.givenValue(name, f); ok && slices.ContainsFunc(n.values, func(c Control) bool { return c.ShowsFile }) {
+	if slices.ContainsFunc(n.values, func(c Control) bool { return c.ShowsFile }) {
+		stored, isGiven := r.givenValue(name, f)
+		if !isGiven { // that means no stored file, so replacing one is a conflict
+			stored = reflect.Zero(f.Type)
+		}
 		s.ShowsFile, s.Base = true, new(edit.Precision{}.BaseOf(f, stored))
 		return s
 	}

@@ -51,7 +51,7 @@ type seen struct {
 	Untouched hashes          `json:"u,omitempty"`    // of what a browser sends if the user leaves it alone
 	IsFixed   bool            `json:"f,omitempty"`    // the user cannot change it
 	IsSecret  bool            `json:"p,omitempty"`    // a password or a file, which is untouched whenever it is empty
-	ShowsFile bool            `json:"file,omitempty"` // a file input that was given the stored file
+	ShowsFile bool            `json:"file,omitempty"` // a file input whose base is the stored file, or no file
 	CanVanish bool            `json:"v,omitempty"`    // a browser sends nothing if the user empties it
 	IsEcho    bool            `json:"e,omitempty"`    // it is fixed, and shows what a request has sent in place of the stored value
 	Unoffered json.RawMessage `json:"k,omitempty"`    // the elements of a slice for which the user has no box or option

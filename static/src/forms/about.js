@@ -1,21 +1,27 @@
 // An update can change a hidden value of a form and keep its record. That value can be a version, or name something else
-// that the entries were made for, such as a customer. The client cannot tell which, so it tells the user.
+// that the entries were made for, such as a customer. The client cannot tell which, so it tells the user, and holds
+// a plain form as it is (held.js).
 
 import { AUTOSAVES, FORM } from "../fields/errors.js";
 import { groupBy, pairNamed } from "../fields/identity.js";
-import { hasEntry } from "../fields/notes.js";
+import { hasEntry, markSent } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { allFieldsOf, lastSubmitOf, renderedIn, valueIn } from "../fields/snapshot.js";
 import { hasEntries, hasEntriesToSend } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert, create, put } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
+import { all, dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden_rendered.js";
+import { attribute } from "../page/html.js";
 import { aboutOf, changes, differences, inputsAbout, watchedInputs, watchedOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { keepers } from "../updates/keepers.js";
+import { morph } from "../updates/morph.js";
+import { untilFree } from "../updates/waiting.js";
 import { adoptHooks } from "./adopt.js";
-import { fetchCopy } from "./copy.js";
+import { EDIT } from "./controls.js";
+import { fetchCopy, isLive, renderingsOf } from "./copy.js";
+import { canBeHeld, endHold, held, SHOW_NEW, sentByOthers } from "./held.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
 /** @import { About } from "../page/record.js" */
@@ -96,15 +102,18 @@ function showsSave(form, rendering, sent) {
 export const changeText = () => translate("This form has changed. Please check it before you send it.");
 
 /**
- * Asks the user to check entries that were made under other hidden values. A form that saves itself waits for the alert's button.
+ * Asks the user to check entries that were made under other hidden values. A form that saves itself waits for the alert's
+ * button. In a held form, that button shows the newest rendering.
  * @param {HTMLFormElement} form
  */
 export function reportChange(form) {
 	const shown = alert({ form }, changeText());
-	if (!dom(form).matches(AUTOSAVES)) return;
+	const isHeld = held.has(form);
+	if (!isHeld && !dom(form).matches(AUTOSAVES)) return;
 	// The alert of a hidden form is in the flash region.
 	const paragraph = dom(form).contains(shown) ? shown : /** @type {Element} */ (shown.cloneNode(true));
-	paragraph.append(" ", create("button", { type: "button", "data-ls-save": "" }, translate("Save")));
+	const [name, label] = isHeld ? [SHOW_NEW, translate("Show the new version")] : ["data-ls-save", translate("Save")];
+	paragraph.append(" ", create("button", { type: "button", [name]: "" }, label));
 	put(form, paragraph, "prepend");
 }
 
@@ -118,7 +127,7 @@ export const changeAlertIn = (form) => [...dom(form).querySelectorAll("[data-ls-
 
 /** Asks the user to check the entries that a form has kept beyond a submit. @param {HTMLFormElement} form @param {Clicked} sent */
 export function reportChangeSince(form, sent) {
-	if (hasEntries(form) && isAboutOtherSince(form, sent)) reportChange(form);
+	if (hasEntries(form) && (held.has(form) || isAboutOtherSince(form, sent))) reportChange(form);
 }
 
 /**
@@ -130,14 +139,68 @@ export function isAboutOtherSince(form, { about, watched, snapshot }) {
 	if (!dom(form).isConnected) return false;
 	if (changes(watched, watchedOf(form)).length && !mayShowEdit(form, form, snapshot)) return true;
 	const isChanged = differences(about, aboutOf(form)).length > 0;
-	// A submit without entries looks like the rendering of any record.
-	const hadEntries = allFieldsOf(form).some(
-		(field) => String(valueIn(field, snapshot)) !== String(renderedIn(field, snapshot)),
-	);
-	return isChanged && !(hadEntries && showsSave(form, form, snapshot));
+	return isChanged && !(hadEntries(form, snapshot) && showsSave(form, form, snapshot));
 }
 
-/** @type {WeakSet<Element>} the inputs for which checkAnswer has asked the server */
+/** A submit without entries looks like the rendering of any record. @param {Element} form @param {Snapshot} sent */
+const hadEntries = (form, sent) =>
+	allFieldsOf(form).some((field) => String(valueIn(field, sent)) !== String(renderedIn(field, sent)));
+
+/**
+ * Decides whether a form is held, given its newest rendering. The entries of an open submit count, because it can be refused.
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} rendering
+ */
+export function holds(form, rendering) {
+	if (!canBeHeld(form)) return false;
+	const open = dom(form).ariaBusy ? lastSubmitOf(form) : undefined;
+	if (isAboutOther(form, rendering, open && hadEntries(form, open) ? [open] : []) && needsBase(form)) {
+		hold(form, dom(rendering).cloneNode(true));
+		return true;
+	}
+	endHold(form);
+	return false;
+}
+
+/**
+ * The same for an element that is updated without its form. The names of several inputs belong to the rows of a list.
+ * @param {HTMLFormElement} form
+ * @param {Element} part
+ * @param {Element} rendering of that part
+ */
+export function holdsPart(form, part, rendering) {
+	const inputs = canBeHeld(form) ? inputsAbout(form).filter((input) => dom(part).contains(input)) : [];
+	const isChanged = (/** @type {HTMLInputElement} */ input) => {
+		const [fresh, other] = all(rendering, "input[type=hidden]").filter(({ name }) => name === input.name);
+		const isSingle = !!fresh && !other && !!aboutWithoutRows(form)[input.name];
+		return isSingle && !hasEntry(input) && fresh.value !== renderedHidden(input);
+	};
+	const isHeld = inputs.some(isChanged) && needsBase(form);
+	if (isHeld) hold(form);
+	return isHeld;
+}
+
+/**
+ * Reports whether a form has entries, which need the old hidden values. Otherwise it lets the update change the focused field
+ * too, or the user would edit the old text under the new version.
+ * @param {HTMLFormElement} form
+ */
+function needsBase(form) {
+	if (dom(form).ariaBusy || sentByOthers.has(form) ? hasEntries(form) : hasEntriesToSend(form)) return true;
+	for (const field of allFieldsOf(form)) if (field === document.activeElement) markSent(field);
+	return false;
+}
+
+/** @param {HTMLFormElement} form @param {HTMLFormElement} [newest] its rendering */
+function hold(form, newest) {
+	held.set(form, newest);
+	// For a submit that is open, reportChangeSince shows the alert. A second one would take the focus from its button.
+	queueMicrotask(() => {
+		if (held.has(form) && hasEntriesToSend(form) && !dom(form).querySelector(`[${SHOW_NEW}]`)) reportChange(form);
+	});
+}
+
+/** @type {WeakSet<Element>} the inputs for which the client has fetched a copy of the page */
 const checked = new WeakSet();
 
 /**
@@ -160,6 +223,30 @@ async function checkAnswer(form) {
 		checked.delete(input);
 	}
 	if (changed.length && hasEntries(form)) reportChange(form);
+}
+
+/**
+ * An answer keeps the hidden values that were sent, and names newer ones. If a copy of the page has one of those too, it is
+ * not new for each request. The form then gets that copy like an update.
+ * @param {HTMLFormElement} form is about to show an answer
+ * @param {HTMLFormElement} answer
+ */
+async function checkNewer(form, answer) {
+	const notice = dom(answer).querySelector("[data-ls-newer]");
+	if (!notice) return;
+	notice.remove();
+	const newer = JSON.parse(attribute(notice, "data-ls-newer"));
+	const isNewer = (/** @type {HTMLInputElement} */ input) => newer[input.name] === renderedHidden(input);
+	// A script can have set the value that was sent.
+	const inputs = inputsAbout(form).filter((input) => input.name in newer && !isNewer(input) && !checked.has(input));
+	if (!inputs.length || isLive(form) || held.has(form) || !canBeHeld(form)) return;
+	for (const input of inputs) checked.add(input);
+	const count = renderingsOf(form);
+	const copy = await fetchCopy(form);
+	await untilFree(form);
+	if (!copy || !inputsAbout(copy).some(isNewer)) return;
+	for (const input of inputs) checked.delete(input);
+	if (dom(form).isConnected && renderingsOf(form) === count) morph(form, copy);
 }
 
 /**
@@ -207,11 +294,12 @@ function onUpdate(event) {
 
 /** autosave.js has the rules for a form that saves itself. Called once. */
 export function watchHiddenValues() {
-	adoptHooks.push(checkAnswer);
+	adoptHooks.push(checkAnswer, checkNewer);
 	addEventListener("lockstep:before-update", onBeforeUpdate, true);
 	addEventListener("lockstep:update", onUpdate, true);
 	keepers.push({
 		read(form, rendering) {
+			if (!dom(form).matches(EDIT)) return; // holds decides about a plain form
 			// The change of a busy form can be its own commit. reportChangeSince looks again when it has its answer.
 			const open = dom(form).ariaBusy ? lastSubmitOf(form) : undefined;
 			const isOther = [isAboutOther, changesWatched].some((check) => check(form, rendering, open ? [open] : []));

@@ -19,6 +19,7 @@ import { expectReset } from "../updates/whole.js";
 import { reportChangeSince } from "./about.js";
 import { copyKey, RESHAPED } from "./adopt.js";
 import { fetchCopy, isLive, PATIENCE, pause, renderingsOf } from "./copy.js";
+import { endHold, held, lacksNewest, release } from "./held.js";
 import { withheld } from "./shape_keeper.js";
 
 /**
@@ -58,14 +59,16 @@ export async function showAcceptance(sent, shown, since) {
 	const wasReshaped = isReshaped(current());
 	const needsCopy = wasReshaped
 		? since() === "nothing"
-		: !isLive(current()) && (current() !== sent.form || hasEdits(current()));
+		: lacksNewest(current()) || (!isLive(current()) && (current() !== sent.form || hasEdits(current())));
 	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current()) : undefined;
 	const isLate = copy && (await Promise.race([copy.then(() => false), pause(PATIENCE).then(() => true)]));
 	const showCopy = isLate ? undefined : await copy;
 	await shown;
 	await untilFree(current());
 	const form = current();
-	if (since() === "submit" || (wasReshaped && since() === "edit")) {
+	// A held form has the defaults from before the commit, and what the user has typed since belongs to its hidden values.
+	const staysAsItIs = wasReshaped || (held.has(form) && !copy);
+	if (since() === "submit" || (staysAsItIs && since() === "edit")) {
 		if (wasReshaped) dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
 		if (since() === "edit") showErrors(form, new Map());
 		if (!isSubmitted(form)) reportChangeSince(form, sent);
@@ -99,6 +102,7 @@ function reset(form, sent, showCopy) {
 	rebuildWholes();
 	showErrors(form, new Map());
 	showCopy?.(form);
+	release(form);
 	reportChangeSince(form, sent);
 	if (!isField(active) || selectionStart == null || !dom(form).contains(active)) return;
 	// A field that shows its stored value has the caret at its start.
@@ -141,6 +145,7 @@ async function loadCopy(form) {
 		const newest = renderingsOf(now) === count ? fresh : withheld.get(now);
 		if (!newest || isReshaped(now)) return;
 		withheld.delete(now);
+		endHold(now);
 		prepared.add(newest);
 		copyKey(now, newest);
 		copyErrors(now, newest);
@@ -188,10 +193,12 @@ async function onReset({ target, defaultPrevented }) {
 	setRefused(form);
 	if (dom(form).ariaBusy) return; // an accepted submit resets it, and the alert about an earlier one stays
 	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
-	if (!isReshaped(form)) return;
-	const showCopy = await loadCopy(form);
+	if (!isReshaped(form) && !held.has(form)) return;
+	// The browser resets the fields after this event.
+	const showCopy = isReshaped(form) ? await loadCopy(form) : await pause(0).then(() => undefined);
 	await untilFree(form);
 	showCopy?.(form);
+	release(form);
 }
 
 /** Follows resets. Called once. */

@@ -4,6 +4,7 @@ import { watchHiddenValues } from "./about.js";
 import { watchResets } from "./acceptance.js";
 import { watchRenderings } from "./copy.js";
 import { watchEdits } from "./edits.js";
+import { watchHeld } from "./held.js";
 import { watchLostFiles } from "./lost_files.js";
 import { watchRemovals } from "./lost_texts.js";
 import { watchErrors } from "./refusal.js";
@@ -22,6 +23,7 @@ export function startForms() {
 	watchValidation();
 	watchEdits();
 	watchHiddenValues();
+	watchHeld();
 	watchRemovals();
 	watchTexts();
 	watchRefusedFiles();

@@ -6,12 +6,14 @@ import { fieldsOf } from "../fields/fields.js";
 import { notesOf } from "../fields/notes.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { importRendered } from "../page/hidden_rendered.js";
+import { importRendered, isHidden, renderedHidden } from "../page/hidden_rendered.js";
+import { copyRecord } from "../page/record.js";
 import { keepers } from "../updates/keepers.js";
 import { morph } from "../updates/morph.js";
 import { markEchoed, takeNewerValues } from "../updates/newest_values.js";
 import { renderingOf } from "../updates/tree.js";
 import { untilFree } from "../updates/waiting.js";
+import { holds, holdsPart } from "./about.js";
 import { RESHAPED } from "./adopt.js";
 import { fetchCopy, isLive } from "./copy.js";
 import { removesEditedRow } from "./list_conflict.js";
@@ -77,7 +79,7 @@ function releaseShape(form) {
 }
 
 /**
- * Gives a rendering the content of its form if that keeps its shape. The same keeps a row with an entry that another person
+ * Gives a rendering the content of its form if that is held or keeps its shape. The same keeps a row with an entry that another person
  * has removed.
  * @param {HTMLFormElement} form
  * @param {HTMLFormElement} rendering
@@ -85,6 +87,12 @@ function releaseShape(form) {
 function reshape(form, rendering) {
 	withheld.delete(form);
 	if (withOwnRows.has(rendering)) return;
+	if (holds(form, rendering)) {
+		withheld.set(form, dom(rendering).cloneNode(true));
+		copyRecord(form, rendering);
+		dom(rendering).toggleAttribute(RESHAPED, dom(form).hasAttribute(RESHAPED));
+		return copyContent(form, rendering);
+	}
 	if (removesEditedRow(form, rendering)) storedShapes.delete(form);
 	else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) return;
 	withheld.set(form, dom(rendering).cloneNode(true));
@@ -92,13 +100,22 @@ function reshape(form, rendering) {
 	if (updates.get(form) !== html && !dom(form).ariaBusy) queueMicrotask(() => rerenderQuietly(form, finishUpdate)); // with the update's values
 	updates.set(form, html);
 	const update = dom(rendering).cloneNode(true);
-	dom(rendering).replaceChildren(
-		...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
-			importRendered(node, dom(rendering).ownerDocument),
-		),
-	);
+	copyContent(form, rendering);
 	unfinished.set(form, takeNewerValues(form, rendering, update) ? undefined : update);
 	dom(rendering).setAttribute(RESHAPED, "");
+}
+
+/** Makes an update leave the content of an element as it is. @param {Element} element @param {Element} rendering */
+function copyContent(element, rendering) {
+	const nodes = [...dom(isMerged(element) ? renderingOf(element) : element).childNodes];
+	dom(rendering).replaceChildren(...nodes.map((node) => importRendered(node, dom(rendering).ownerDocument)));
+}
+
+/** @param {HTMLFormElement} form @param {Element} part @param {Element} rendering */
+function reshapePart(form, part, rendering) {
+	if (!holdsPart(form, part, rendering)) return;
+	if (isHidden(part)) rendering.setAttribute("value", renderedHidden(part));
+	else copyContent(part, rendering);
 }
 
 /** Shows the update whose values needed the options that a form has now. @param {HTMLFormElement} form */
@@ -109,6 +126,6 @@ function finishUpdate(form) {
 
 /** Called once. */
 export function watchShapes() {
-	keepers.push({ reshape });
+	keepers.push({ reshape, reshapePart });
 	for (const form of document.querySelectorAll(FORM)) keepShape(form);
 }

@@ -12,6 +12,8 @@ import { isAboutSame, isRetired, postsAlike, recordOf, retire, takeStoredRecord 
 /**
  * @typedef {object} Keeper Each step is done by all keepers before the next begins, so their order does not matter.
  * @property {(current: Element) => void} [expect] is called for the element that is about to change
+ * @property {(form: HTMLFormElement, part: Element, rendering: Element) => void} [reshapePart] can change the rendering of
+ *   an element that is updated without the form around it
  * @property {(form: HTMLFormElement, rendering: HTMLFormElement) => boolean} [separate] reports whether the rendering must
  *   replace the form. The later steps skip such a form.
  * @property {Step} [read] takes note of the rendering as the server has made it, and leaves it as it is
@@ -25,6 +27,8 @@ export const keepers = [];
 /** @param {Element} current @param {Element} fresh */
 export function keepForms(current, fresh) {
 	for (const { expect } of keepers) expect?.(current);
+	const around = /** @type {HTMLFormElement | undefined} */ (dom(dom(current).parentElement)?.closest(FORM));
+	if (around) for (const { reshapePart } of keepers) reshapePart?.(around, current, fresh);
 	const pairs = matchForms(current, fresh).filter(([form, rendering]) => {
 		const isOther = !isKept(form) && keepers.some(({ separate }) => separate?.(form, rendering));
 		if (isOther) retire(form);

@@ -7,6 +7,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -148,4 +149,22 @@ func TestS32_LateRenderingDoesNotHideTheStepOfARefusal(t *testing.T) {
 		v.WaitText("[data-ls-error=title]", "Enter a title.")
 		fixture.WantJS(t, v.Window, `wasHidden`, "false")
 	})
+}
+
+func TestE2_FileInputWithoutItsStoredFileAsksBeforeItReplacesOne(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openAttachSite(t, p, "", fixture.Within(views.Form(fixture.EditPaper, "/paper"), func(ctx context.Context) templ.Component {
+		return fixture.Parts(`<input id="file" type="file"`, views.Field(ctx, "scan", nil), `><button id="save">Save</button>`)
+	}))
+	v := paperVisit{s, p}
+	v.store(func(p *fixture.Paper) { *p = fixture.Paper{Title: "Tea", Scan: actors.File{Key: "k", Name: "ann.bin"}} })
+	chooseFile(p, 10)
+	p.Click("#save")
+	p.WaitText("[data-ls-conflict] q", "(a file)")
+	p.Click("[data-ls-choice=mine]")
+	p.Click("#save")
+	fixture.WantOutcomes(t, p, "refused", "accepted")
+	if name := s.Desk("a").Paper.Scan.Name; name != "scan.bin" {
+		t.Errorf("the stored file is %q", name)
+	}
 }

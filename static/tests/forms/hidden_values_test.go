@@ -21,6 +21,7 @@ import (
 
 const (
 	toldChanged  = "This form has changed. Please check it before you send it."
+	toldHeld     = toldChanged + " Show the new version"
 	toldQuote    = "You had entered: Call Ada"
 	toldReplaced = "The form shows another record now. Your last entries may not have been saved."
 )
@@ -64,6 +65,9 @@ func afterTickClick(selector string) func(*memoSite) {
 	return func(s *memoSite) { s.Tick("a"); s.p.Click(selector) }
 }
 
+// onlyTick does not wait for the number of ticks, because that is in a component which stays as it is.
+func onlyTick(s *memoSite) { s.Tick("a") }
+
 // loadHtmx loads the page again with htmx, which the site's policy forbids.
 func loadHtmx(s *memoSite) {
 	npm := http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(s.T))))
@@ -97,11 +101,12 @@ var (
 
 const (
 	keptAndTold = "Call Ada|" + toldChanged
+	keptAndHeld = "Call Ada|" + toldHeld
 	preview     = `<button id="preview" name="ls:render" value="text">Preview</button>`
 )
 
 var formKinds = []formKind{
-	{name: "plain", isLive: true, content: taskMemo(nil), want: keptAndTold},
+	{name: "plain", isLive: true, content: taskMemo(nil), want: keptAndHeld},
 	{name: "edit form with an id", isLive: true, content: editMemo("id"), want: "|" + toldQuote},
 	{name: "edit form with an input that is no field", isLive: true, content: editMemo("board"), want: keptAndTold},
 	{name: "edit form with a field of its record", isLive: true, content: editMemo("task"), want: keptAndTold},
@@ -111,18 +116,18 @@ var formKinds = []formKind{
 	{name: "autosave", isLive: true, content: taskMemo(autosaves), want: "|" + toldReplaced + "|" + toldQuote},
 	{name: "edit form with autosave", isLive: true, content: editMemo("board", autosaves...), want: "|" + toldReplaced + "|" + toldQuote},
 	{name: "edit form with autosave and a field", isLive: true, content: editMemo("task", autosaves...), want: keptAndTold + " Save"},
-	{name: "loop", isLive: true, want: keptAndTold, content: func(ticks int) templ.Component {
+	{name: "loop", isLive: true, want: keptAndHeld, content: func(ticks int) templ.Component {
 		return fixture.Parts(taskMemo(nil)(ticks), fixture.Within(memoForm.Form("/memo"), hiddenInput("task", ticks+1)))
 	}},
 	{
-		name: "dialog", isLive: true, want: keptAndTold,
+		name: "dialog", isLive: true, want: keptAndHeld,
 		content: func(ticks int) templ.Component {
 			return fixture.Parts(`<dialog id="box">`, taskMemo(nil)(ticks), `</dialog>`)
 		},
 		prepare: func(s *memoSite) { s.p.Eval(`box.showModal()`, nil) },
 	},
 	{
-		name: "second step", isLive: true, want: keptAndTold,
+		name: "second step", isLive: true, want: keptAndHeld,
 		content: func(ticks int) templ.Component {
 			return fixture.Within(memoForm.Form("/memo"),
 				fixture.Within(views.Step("first"), hiddenInput("task", ticks), `<button id="next"`, views.NextStep("second"), `>Next</button>`),
@@ -131,25 +136,25 @@ var formKinds = []formKind{
 		prepare: func(s *memoSite) { s.p.Click("#next"); s.p.WaitFor(`document.activeElement.id === "text"`) },
 	},
 	{
-		name: "added row", isLive: true, content: taskMemo(nil, memoLines("")), want: keptAndTold,
+		name: "added row", isLive: true, content: taskMemo(nil, memoLines("")), want: keptAndHeld,
 		prepare: func(s *memoSite) { s.p.Click("#add"); s.p.WaitFor(`document.querySelector(".item")`) },
 	},
-	{name: "renders while typing", isLive: true, content: taskMemo([]views.FormOption{views.FormRendersWhileTyping()}), want: keptAndTold},
-	{name: "busy", isLive: true, content: taskMemo(nil), change: whileSending, want: "Call Bob|" + toldChanged},
-	{name: "htmx", isLive: true, content: taskMemo(byHtmx), prepare: loadHtmx, want: keptAndTold},
-	{name: "htmx and busy", isLive: true, content: taskMemo(byHtmx), prepare: loadHtmx, change: whileSending, want: "Call Bob|" + toldChanged},
-	{name: "component in the form", content: memoAround(taskView), want: keptAndTold},
-	{name: "component with the id in the form", content: memoAround(idView), want: keptAndTold},
+	{name: "renders while typing", isLive: true, content: taskMemo([]views.FormOption{views.FormRendersWhileTyping()}), want: keptAndHeld},
+	{name: "busy", isLive: true, content: taskMemo(nil), change: whileSending, want: "Call Bob|" + toldHeld},
+	{name: "htmx", isLive: true, content: taskMemo(byHtmx), prepare: loadHtmx, want: keptAndHeld},
+	{name: "htmx and busy", isLive: true, content: taskMemo(byHtmx), prepare: loadHtmx, change: whileSending, want: "Call Bob|" + toldHeld},
+	{name: "component in the form", content: memoAround(taskView), change: onlyTick, want: keptAndHeld},
+	{name: "component with the id in the form", content: memoAround(idView), change: onlyTick, want: keptAndHeld},
 	{name: "component in an autosave", content: memoAround(taskView, autosaves...), want: "|" + toldReplaced + "|" + toldQuote},
 	{name: "component in an edit form with autosave", want: keptAndTold + " Save", content: func(int) templ.Component {
 		return fixture.Within(memoEditForm.Form("/memo", autosaves...), taskView, memoText)
 	}},
-	{name: "answer to a button", content: taskMemo(nil, preview), change: afterTickClick("#preview"), want: keptAndTold},
-	{name: "refusal", content: taskMemo(nil), want: "bad|Not this memo.|" + toldChanged, change: func(s *memoSite) {
+	{name: "answer to a button", content: taskMemo(nil, preview), change: afterTickClick("#preview"), want: keptAndHeld},
+	{name: "refusal", content: taskMemo(nil), want: "bad|Not this memo.|" + toldHeld, change: func(s *memoSite) {
 		fixture.Retype(s.p, "#text", "bad")
 		afterTickClick("#save")(s)
 	}},
-	{name: "visit to the same address", content: taskMemo(nil, `<a id="same" href="">Again</a>`), change: afterTickClick("#same"), want: keptAndTold},
+	{name: "visit to the same address", content: taskMemo(nil, `<a id="same" href="">Again</a>`), change: afterTickClick("#same"), want: keptAndHeld},
 	{name: "filter", content: taskMemo(nil), change: afterTickClick("#filter"), want: "|" + toldQuote},
 }
 
@@ -195,6 +200,9 @@ func (k formKind) check(t *testing.T, p fixture.Window, attribute string) {
 		s.Push(p)
 	}
 	fixture.WaitJS(p, shown, k.want)
+	if strings.Contains(k.want, toldHeld) {
+		fixture.WantJS(t, p, `text.form.querySelector("[name=task],[name=id]").value`, "1")
+	}
 }
 
 func TestS46_EachKindOfFormTellsOfOtherHiddenValues(t *testing.T) {

@@ -56,7 +56,7 @@ func TestS46_AlertAboutAHiddenValueOutlastsUpdates(t *testing.T) {
 	p.Type("#text", "Call Ada")
 	for range 3 {
 		s.Push(p)
-		fixture.WantJS(t, p, `text.value + `+shownMessages, "Call AdaThis form has changed. Please check it before you send it.")
+		fixture.WantJS(t, p, `text.value + `+shownMessages, "Call Ada"+toldHeld)
 	}
 }
 

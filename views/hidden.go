@@ -1,0 +1,108 @@
+package views
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"html"
+	"maps"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+// A hidden value of a plain form can be a version, or name what the entries were made for. A form that is rendered again with its
+// entries therefore keeps the hidden values that were sent with them (S46). static/src/forms/held.js does the same for updates.
+
+var (
+	textChanged = texts.New("This form has changed. Please check it before you send it.")
+	textShowNew = texts.New("Show the new version")
+)
+
+// keepSentHidden returns the filled content of a plain form with the sent values in its hidden inputs, except in those whose value the
+// template derives from the entries. The fields are the calls of Field in that content.
+func (c *formComponent) keepSentHidden(ctx context.Context, f frame, children templ.Component, content []byte, fields []field) ([]byte, error) {
+	sent := f.sent()
+	if sent == nil || !takesEntries(content) {
+		return content, nil
+	}
+	newer := c.singleHidden(content)
+	for _, field := range fields {
+		if _, isHidden := newer[field.name]; isHidden && field.value != nil { // it shows the sent value already
+			newer[field.name] = first(form.Element{Type: "hidden", Language: field.language, Field: field.declared()}.Format(field.value))
+		}
+	}
+	maps.DeleteFunc(newer, func(name, value string) bool { return len(sent.Values[name]) != 1 || sent.has(name, value) })
+	if len(newer) == 0 {
+		return content, nil
+	}
+	pristine, stored, err := f.renderWithoutOutcome(ctx, children)
+	if err != nil {
+		return nil, err
+	}
+	storedValues := c.singleHidden(pristine.page.fillFields(stored))
+	maps.DeleteFunc(newer, func(name, value string) bool {
+		storedValue, ok := storedValues[name]
+		return !ok || storedValue != value
+	})
+	if len(newer) == 0 {
+		return content, nil
+	}
+	e := editor{text: content}
+	e.replace(0, 0, changeNotice(ctx, f.page.Address, newer))
+	for t := range tags(content) {
+		name, _ := t.attribute(content, "name")
+		if _, isNewer := newer[name]; isNewer && kindOf(content, t) == "hidden" {
+			e.change(t, ` value="`+html.EscapeString(sent.Values[name][0])+`"`, "value")
+		}
+	}
+	return e.result(), nil
+}
+
+// takesEntries reports whether the content of a form has a control that the visitor can change.
+func takesEntries(content []byte) bool {
+	for c := range controls(content) {
+		if c.kind != "hidden" {
+			return true
+		}
+	}
+	return false
+}
+
+// singleHidden returns the values of the hidden inputs that can say what a form is about, and that share their name with no other control.
+// It leaves out the id, which decides in which form an outcome is shown.
+func (c *formComponent) singleHidden(content []byte) map[string]string {
+	values, isSeen := map[string]string{}, map[string]bool{}
+	for control := range controls(content) {
+		switch name := control.name; {
+		case isSeen[name]:
+			delete(values, name)
+		case control.kind == "hidden" && name != form.FieldID && c.canBeAbout(name) && !form.IsPerRequestName(name):
+			values[name] = control.value
+		}
+		isSeen[control.name] = true
+	}
+	return values
+}
+
+// changeNotice tells a visitor without JavaScript that a form has newer hidden values. Its link opens another tab, so the entries stay.
+// The client reads the values, and shows its own alert.
+func changeNotice(ctx context.Context, page string, newer map[string]string) string {
+	values, _ := json.Marshal(newer) // it has only strings
+	return `<noscript data-ls-newer="` + html.EscapeString(string(values)) + `"><p role="alert">` + html.EscapeString(Translate(ctx, textChanged)) +
+		` <a href="` + html.EscapeString(string(templ.URL(page))) + `" target="_blank">` + html.EscapeString(Translate(ctx, textShowNew)) + `</a></p></noscript>`
+}
+
+// renderWithoutOutcome renders the content of the open form a second time, without the rows and the entries of the request. It also returns
+// the frame that has the fields of that content.
+func (f frame) renderWithoutOutcome(ctx context.Context, children templ.Component) (frame, []byte, error) {
+	page := *f.page
+	page.Outcome, page.fields, page.errorPlaces = nil, nil, nil
+	page.form = &openForm{input: page.form.input, inComponent: page.form.inComponent, scope: page.form.scope}
+	f.page = &page
+	var content bytes.Buffer
+	err := children.Render(f.in(templ.ClearChildren(ctx)), &content)
+	return f, content.Bytes(), err
+}
