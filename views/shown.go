@@ -48,8 +48,8 @@ func (f *openForm) addTime(mark form.Mark, offset int) {
 	f.times[offset] = append(f.times[offset], mark...)
 }
 
-// record returns the hidden field with the record of the form's content. It must precede all files.
-func (f *openForm) record(content []byte) string {
+// record returns the hidden field with the record of the form's content. It must precede all files. typed is the result of typedMarks.
+func (f *openForm) record(content []byte, typed string) string {
 	var marks strings.Builder
 	var hidden []control
 	sending := map[string]int{} // by name: the fields for which a browser sends a value in any case
@@ -72,7 +72,7 @@ func (f *openForm) record(content []byte) string {
 		}
 	}
 	maps.DeleteFunc(sending, func(name string, _ int) bool { return f.emptySelects[name] })
-	shown := form.Shown{Fields: form.Marks(marks.String()), Lists: f.recordLists(hidden, sending), Times: map[int]form.Marks{}}
+	shown := form.Shown{Fields: form.Marks(marks.String() + typed), Lists: f.recordLists(hidden, sending), Times: map[int]form.Marks{}}
 	for offset, times := range f.times {
 		shown.Times[offset] = form.Marks(times)
 	}

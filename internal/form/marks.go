@@ -3,6 +3,8 @@ package form
 import (
 	"reflect"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/form/member"
 )
 
 // marks is the tag number of a field. It decides what 1.234 and 1,234 mean.
@@ -19,6 +21,46 @@ func marksOf(tag reflect.StructTag) marks { return marks(tag.Get("number")) }
 type numberStyle struct {
 	marks    marks
 	language string
+	isTyped  bool // the form says that a person has typed it, see TypedMark
+}
+
+// TypedMark returns the mark with which a form records that its visitor types the numbers of a field, in any row. Without it, the point
+// in 1.234 begins decimals, because an input of the type number sends that in every language.
+func TypedMark(name string) Mark {
+	parts := strings.Split(name, ".")
+	for i, part := range parts {
+		if isDigits(part) {
+			parts[i] = "*"
+		}
+	}
+	return MarkOf(strings.Join(parts, "."), "typed")
+}
+
+// TakesDecimals reports whether a field is read as a number that can have decimals, and has no tag that says how those are written.
+func (s *Schema) TakesDecimals(name string) bool {
+	p, _, ok := s.find(name)
+	if !ok || p.Nested != nil || p.Row != nil || marksOf(p.Tag) != "" {
+		return false
+	}
+	typ := member.Indirect(p.element())
+	return !member.DecodesItself(typ) && (typ == numberType || typ == durationType || reflect.Zero(typ).CanFloat())
+}
+
+// IsLikeThousands reports whether a text has three decimals that could also be a group of thousands.
+func IsLikeThousands(text string) bool { return likeThousands.MatchString(text) }
+
+// isTyped reports whether the form has the TypedMark of a field.
+func (d *decoder) isTyped(name string) bool {
+	if d.shown == "" || DecimalMark(d.Language) != ',' || !d.schema.TakesDecimals(name) {
+		return false
+	}
+	if d.marks == nil {
+		d.marks = map[Mark]bool{}
+		for mark := range ParseShown(d.shown).Fields.All() {
+			d.marks[mark] = true
+		}
+	}
+	return d.marks[TypedMark(name)]
 }
 
 // role is the meaning of a point or a comma in a number.
@@ -34,6 +76,9 @@ const (
 func (s numberStyle) roleOf(mark byte, whole bool) role {
 	decimal := DecimalMark(s.language)
 	declared := s.marks == pointMarks || s.marks == localMarks && decimal != 0
+	if !declared && s.isTyped && mark == '.' && decimal == ',' { // the visitor may mean thousands, and a template decimals
+		return unknownRole
+	}
 	if s.marks == pointMarks || !declared && mark == '.' {
 		decimal = '.'
 	}

@@ -58,6 +58,9 @@ func setWhole(v reflect.Value, text string, style numberStyle) *fault {
 // setFloat stores normalized text in a float or a json.Number.
 func setFloat(v reflect.Value, text string, style numberStyle) *fault {
 	n, f := parseNumber(text, style, false)
+	if f == ambiguousNumber && style.isTyped {
+		f = ambiguousPoint
+	}
 	if f != nil {
 		return f.with(style.localize("1234.56"))
 	}

@@ -1,0 +1,38 @@
+package views
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/form"
+)
+
+// typedMarks returns the marks of the fields in the content of a form into which the visitor types a number with a decimal comma. A field
+// has none if another control of its name can send a number such as 1.250, as an input of the type number does.
+func (f *openForm) typedMarks(content []byte, language string) string {
+	if form.DecimalMark(language) != ',' {
+		return ""
+	}
+	isTyped := map[form.Mark]bool{}
+	for t := range tags(content) {
+		c, ok := controlAt(content, t)
+		if t.closing || !ok || !f.input.TakesDecimals(c.Name) {
+			continue
+		}
+		mark := form.TypedMark(c.Name)
+		switch _, isKnown := isTyped[mark]; {
+		case (form.Element{Type: c.Kind}).IsTyped() && !c.IsReadOnly:
+			isTyped[mark] = isTyped[mark] || !isKnown
+		case slices.Contains([]string{"number", "range", "select", "custom"}, c.Kind), form.IsLikeThousands(c.Value):
+			isTyped[mark] = false
+		}
+	}
+	var marks strings.Builder
+	for _, mark := range slices.Sorted(maps.Keys(isTyped)) {
+		if isTyped[mark] {
+			marks.WriteString(string(mark))
+		}
+	}
+	return marks.String()
+}
