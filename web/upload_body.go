@@ -98,7 +98,6 @@ func (b *multipartBody) readParsed() error {
 	if err := b.r.ParseMultipartForm(0); err != nil { // fails if the middleware has taken a MultipartReader
 		return unreadable(err)
 	}
-	defer func() { _ = b.r.MultipartForm.RemoveAll() }()
 	b.form = b.r.PostForm
 	if err := b.limitForm(); err != nil {
 		return err
