@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -33,6 +34,7 @@ func (e *Engine) export(live *web.Live, list actors.AnyType, rowsOf func(*http.R
 		return &file, nil
 	}
 	return func(w http.ResponseWriter, r *http.Request) {
+		defer tempfiles.Remove(r)
 		file, err := build(r)
 		if err != nil {
 			live.Page(func(*http.Request) (templ.Component, error) { return nil, err }).ServeHTTP(w, r)

@@ -8,20 +8,21 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/internal/hub"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/static"
 )
 
 // Mount adds the routes of Handler below Config.BasePath. Call it where the middleware applies that finds out who the visitor is: it sees
 // the connections of open pages, too. Do not add middleware that limits the time of a request to these
 // routes (chi's Timeout, http.TimeoutHandler): it would end or refuse the connections of open pages.
-func (l *Live) Mount(r chi.Router) { l.routes(r, l.cfg.BasePath) }
+func (l *Live) Mount(r chi.Router) { l.routes(r.With(tempfiles.RemoveAfter), l.cfg.BasePath) }
 
 // Handler serves the connections of open pages and the library's script. Its paths are relative. Use it instead
 // of Mount if this server does not see Config.BasePath: in a router that is itself mounted below a path, or behind a proxy that
 // strips a prefix. On an http.ServeMux, it is mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler())).
 func (l *Live) Handler() http.Handler {
 	r := chi.NewRouter()
-	r.Use(followStripPrefix)
+	r.Use(tempfiles.RemoveAfter, followStripPrefix)
 	l.routes(r, "")
 	return r
 }

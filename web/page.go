@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/mistake"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/internal/viewserver"
 	"github.com/lockstep-go/lockstep/internal/wire"
@@ -51,7 +52,9 @@ func (l *Live) Render(w http.ResponseWriter, r *http.Request, status int, page t
 }
 
 // handler adds to h what pages and actions have in common: a span, and a response if h panics.
-func (l *Live) handler(h http.HandlerFunc) http.HandlerFunc { return l.traced(l.recoverPanics(h)) }
+func (l *Live) handler(h http.HandlerFunc) http.HandlerFunc {
+	return l.traced(tempfiles.RemoveAfter(l.recoverPanics(h)).ServeHTTP)
+}
 
 // headerForm names a form in a lazy Object for which the client loads the page.
 const headerForm = "Lockstep-Form"
@@ -106,6 +109,7 @@ func (l *Live) render(r *http.Request, show PageFunc, page viewserver.Page, body
 func (l *Live) renderOnce(r *http.Request, show PageFunc, page viewserver.Page, body *bytes.Buffer) (private bool, err error) {
 	page.Sealed = func() error { private = true; return nil }
 	r = r.WithContext(viewserver.Views.WithPage(r.Context(), page))
+	defer tempfiles.Remove(r)
 	component, err := show(r)
 	if err == nil && component == nil {
 		err = errors.New("the function of the page returned neither a component nor an error")
@@ -163,6 +167,7 @@ func (l *Live) Middleware(next http.Handler) http.Handler {
 		page.Sealed, page.Flash, page.TabFlashes = out.beforeToken, out.takeFlash, out.flash.leaveToTabs
 		page.Route = func() string { return routeOf(r) }                // of the request below
 		r = r.WithContext(viewserver.Views.WithPage(r.Context(), page)) // an http.ServeMux sets the pattern in this request
+		defer tempfiles.Remove(r)
 		next.ServeHTTP(out, r)
 		out.body.end()
 	})

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/web/files"
 )
@@ -40,7 +41,7 @@ func (e *route) watched(name string, serve http.HandlerFunc) http.HandlerFunc {
 		registry.Files.AddForm(name)
 	}
 	metrics, _ := l.cfg.Metrics.(FormMetrics)
-	serve = l.recoverPanics(serve)
+	serve = tempfiles.RemoveAfter(l.recoverPanics(serve)).ServeHTTP
 
 	return l.traced(func(w http.ResponseWriter, r *http.Request) {
 		watch := &formWatch{Request: form.Begin(), answer: statusWriter{ResponseWriter: w}}

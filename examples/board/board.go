@@ -128,7 +128,6 @@ func (b *Board) Edit(t *actors.Turn[Board], edit actors.Edit[CardInput]) error {
 		return errNoCard
 	}
 	in := cards[i].CardInput
-	in.Picture = actors.File{} // Save expects only a new one
 	if err := edit.Apply(&in); err != nil {
 		return err
 	}
@@ -154,7 +153,7 @@ func (b *Board) Save(t *actors.Turn[Board], in CardInput) error {
 	}
 	if in.Picture.Key == "" {
 		card.Picture = old.Picture
-	} else if old.Picture.Key != "" {
+	} else if old.Picture.Key != "" && old.Picture.Key != in.Picture.Key {
 		DeletePicture.Emit(t, old.Picture)
 	}
 	switch {

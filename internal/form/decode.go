@@ -39,8 +39,9 @@ type decoder struct {
 	schema *Schema
 	input  reflect.Value
 
-	shown   string       // the value of FieldShown
-	offsets map[Mark]int // of the times in it; nil until the first time is decoded
+	shown   string        // the value of FieldShown
+	marks   map[Mark]bool // its Fields; nil until they are needed
+	offsets map[Mark]int  // of the times in it; nil until the first time is decoded
 }
 
 func (s *Schema) newDecoder(o Options, into any) *decoder {
@@ -127,7 +128,7 @@ func (d *decoder) setEntry(e entry, values []string) error {
 	if member.Indirect(p.element()) == timeType {
 		values = d.addOffsets(e.name, values)
 	}
-	v, f, err := d.parseField(p, values)
+	v, f, err := d.parseField(p, values, d.isTyped(e.name))
 	if f != nil {
 		d.report(e.name, p.label(), f)
 	} else if v.IsValid() {

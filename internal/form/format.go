@@ -55,7 +55,7 @@ func Respell(text string, like any) string {
 	if t, isTime := reflect.TypeAssert[time.Time](sample); isTime {
 		d.Location = t.Location()
 	}
-	if f, err := d.parseValue(v, text, ""); f != nil || err != nil {
+	if f, err := d.parseValue(v, text, numberStyle{}); f != nil || err != nil {
 		return text
 	}
 	if t, isTime := reflect.TypeAssert[time.Time](v); isTime {
@@ -77,8 +77,8 @@ func isList(v reflect.Value) bool {
 	return (v.Kind() == reflect.Slice || v.Kind() == reflect.Array) && v.Type() != reflect.TypeFor[[]byte]() && !member.DecodesItself(v.Type())
 }
 
-// isTyped reports whether the field shows its value as plain text that people edit.
-func (e Element) isTyped() bool {
+// IsTyped reports whether the field shows its value as plain text that people edit.
+func (e Element) IsTyped() bool {
 	switch e.Type {
 	case "", "text", "search", "tel", "textarea":
 		return true
@@ -161,7 +161,7 @@ func (e Element) formatTime(t time.Time) string {
 	if _, offset := t.Zone(); offset%60 != 0 { // the text of an offset has no seconds
 		t = t.UTC()
 	}
-	if e.isTyped() {
+	if e.IsTyped() {
 		return t.Format(time.DateOnly) + " " + formatClock(t) + t.Format(" -07:00")
 	}
 	return t.Format(time.RFC3339Nano)
@@ -193,7 +193,7 @@ func (e Element) localize(text string) string {
 		possible = []marks{style.marks}
 	}
 	switch {
-	case e.isTyped():
+	case e.IsTyped():
 		text = style.localize(text)
 	case e.Type == "select", e.Type == "radio", e.Type == "checkbox": // the template has written their values
 		return text
@@ -204,7 +204,7 @@ func (e Element) localize(text string) string {
 	}
 	mark, end := text[found[2]], found[3]
 	for _, m := range possible {
-		if (numberStyle{m, e.Language}).roleOf(mark, false) != beginsDecimals {
+		if (numberStyle{marks: m, language: e.Language}).roleOf(mark, false) != beginsDecimals {
 			return text[:end] + "0" + text[end:]
 		}
 	}

@@ -19,8 +19,8 @@ var (
 )
 
 // parseField returns the values of a form field as a value of the input's field. The value is not valid if an optional field is empty.
-func (d *decoder) parseField(p place, values []string) (v reflect.Value, f *fault, err error) {
-	typ, style := p.element(), marksOf(p.Tag)
+func (d *decoder) parseField(p place, values []string, isTyped bool) (v reflect.Value, f *fault, err error) {
+	typ, style := p.element(), numberStyle{marksOf(p.Tag), d.Language, isTyped}
 	if p.IsMany {
 		v = reflect.MakeSlice(p.Type, len(values), len(values))
 		for i, text := range values {
@@ -49,7 +49,7 @@ func (d *decoder) parseField(p place, values []string) (v reflect.Value, f *faul
 }
 
 // parseValue stores one value of a form in v, which is not a pointer.
-func (d *decoder) parseValue(v reflect.Value, text string, m marks) (*fault, error) {
+func (d *decoder) parseValue(v reflect.Value, text string, style numberStyle) (*fault, error) {
 	if !utf8.ValidString(text) || strings.ContainsRune(text, 0) {
 		return badCharacters, nil
 	}
@@ -64,7 +64,6 @@ func (d *decoder) parseValue(v reflect.Value, text string, m marks) (*fault, err
 	if text = normalize(text); text == "" {
 		return missing, nil
 	}
-	style := numberStyle{m, d.Language}
 	switch {
 	case v.Type() == timeType:
 		t, f := parseTime(text, d.Location)
@@ -117,7 +116,7 @@ func (s *Schema) Parse(name string, texts []string, o Options) reflect.Value {
 		return reflect.Value{}
 	}
 	o.Location = cmp.Or(o.Location, time.UTC)
-	switch v, f, err := (&decoder{Options: o}).parseField(p, texts); {
+	switch v, f, err := (&decoder{Options: o}).parseField(p, texts, false); {
 	case f != nil, err != nil:
 		return reflect.Value{}
 	case !v.IsValid():

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -71,6 +72,7 @@ func (d *dashboard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	ctx := runtime.WithOperator(rule.AsVisitor(r.Context()), d.operator(r))
 	r = r.Clone(context.WithValue(ctx, chi.RouteCtxKey, nil)) // the application's routing ends here
+	defer tempfiles.Remove(r)
 	switch path := d.pathOf(r); {
 	case strings.HasPrefix(path, livePath+"/"):
 		r.URL.Path, r.URL.RawPath = strings.TrimPrefix(path, livePath), ""

@@ -168,8 +168,13 @@ func (f *Form) fields(form *html.Node, name string) []*html.Node {
 // reports that. The next submit with the same button then has the same key. If the first one was stored and other submits have passed it,
 // the form's alert reports that, and no flash or next page follows. With views.FormCountsEachClick, the next submit has a key of its own,
 // and the first one is sent again before it.
+//
+// "Show the new version" presses that button in the alert "This form has changed". It sends nothing, and returns the zero Answer.
 func (f *Form) Press(button string) Answer {
 	f.page.t.Helper()
+	if button == showNewVersion && f.showNewVersion() {
+		return Answer{}
+	}
 	s := f.prepare(button, nil)
 	answer := s.send()
 	if rowButton.MatchString(s.values().Get(rerenderField)) {

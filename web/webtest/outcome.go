@@ -27,7 +27,9 @@ type formState struct {
 
 	// While the page shows the form of an answer, rendered is the form of the last GET or update. Otherwise it is nil.
 	rendered *html.Node
-	reshaped bool // the form was rendered again or has kept a removed row, so updates do not replace it
+	heldAt   *html.Node // the rendering that a held form shows
+	isHeld   bool       // an update has other hidden values than the entries were made under, and has left the form as it is
+	reshaped bool       // the form was rendered again or has kept a removed row, so updates do not replace it
 
 	bases   map[string]*base // of the fields of an edit form that the visitor has begun to edit
 	newest  *html.Node       // the last rendering of an edit form from an update or after a conflict, or nil
@@ -134,6 +136,11 @@ func (p *Page) keepForms(shown, fresh *html.Node) {
 			state.reshaped = state.reshaped || state.losesEditedRow(old, form)
 		}
 		switch {
+		case state != nil && state.isHeld:
+			state.rendered = clone(form)
+			takeContent(form, old)
+			copyAttr(old, form, aboutAttr)
+			continue
 		case state != nil && state.reshaped:
 			earlier := state.pristine(old)
 			state.rendered = clone(form)
@@ -151,7 +158,7 @@ func (p *Page) keepForms(shown, fresh *html.Node) {
 }
 
 // passState returns the state that a form passes to its new rendering, or nil. If entries were made under other hidden values, the form
-// shows an alert. One that saves itself cannot wait for a check, so its texts are quoted.
+// shows an alert, and a plain form is held. One that saves itself cannot wait for a check, so its texts are quoted.
 func (p *Page) passState(old, fresh *html.Node) *formState {
 	state := p.forms[p.idOf(old)]
 	if state == nil {
@@ -159,7 +166,9 @@ func (p *Page) passState(old, fresh *html.Node) *formState {
 	}
 	delete(p.forms, p.idOf(old))
 	hasUnsent := state.hasUnsent() && !p.isSubmitting(old)
-	if hasUnsent && state.isAboutOther(state.pristine(old), fresh) {
+	if !has(old, editAttr) && !has(old, autosavesAttr) {
+		state.hold(old, fresh, hasUnsent)
+	} else if hasUnsent && state.isAboutOther(state.pristine(old), fresh) {
 		if has(old, autosavesAttr) {
 			showAlert(old, "")
 			own := old // its alerts pass to the rendering

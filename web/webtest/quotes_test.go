@@ -46,7 +46,7 @@ func TestEntryDoesNotPassFromRecordZeroUnasked(t *testing.T) {
 	withCases(t, []remark{{ID: "0"}}, func(s *caseSite) {
 		s.form("0").Fill("text", "zero")
 		s.open(remark{ID: "1"})
-		s.want("1", "zero", formChanged, "")
+		s.want("0", "zero", formChanged, "")
 	})
 }
 

@@ -143,7 +143,7 @@ func TestEntriesInALoopFollowTheirHiddenID(t *testing.T) {
 		s.open(remark{ID: "2"}, remark{ID: "1"}, remark{ID: "3"})
 		s.want("1", "", "", "")
 		s.want("2", "two", "", "")
-		s.want("3", "new", formChanged, "")
+		s.want("", "new", formChanged, "")
 	})
 }
 
@@ -166,6 +166,30 @@ func TestOtherHiddenValueUnderAnEntryShowsAnAlert(t *testing.T) {
 		s.open(remark{ID: "1", Client: "b"}, remark{ID: "2", Client: "b"})
 		s.want("1", "one", formChanged, "")
 		s.want("2", "", "", "")
+	})
+}
+
+func TestFormWithEntriesKeepsItsHiddenValuesUntilItIsAcceptedOrShowsTheNewVersion(t *testing.T) {
+	withCases(t, []remark{{ID: "1", Client: "a"}}, func(s *caseSite) {
+		wantClient := func(want string) {
+			t.Helper()
+			wantText(t, "the hidden value", s.form("1").Values().Get("client"), want)
+		}
+		s.form("1").Fill("text", "wrong")
+		s.open(remark{ID: "1", Client: "b"})
+		s.form("1").Submit()
+		s.open(remark{ID: "1", Client: "c"})
+		s.want("1", "wrong", "Not this.", "")
+		wantClient("a")
+		s.form("1").Fill("text", "right").Submit()
+		s.want("1", "", "", "")
+		wantClient("c")
+
+		s.form("1").Fill("text", "more")
+		s.open(remark{ID: "1", Client: "d"})
+		s.form("1").Press("Show the new version")
+		s.want("1", "", "You had entered: more", "")
+		wantClient("d")
 	})
 }
 

@@ -289,6 +289,7 @@ func (a *attempt) reset(isCurrent bool) {
 			return
 		case state.rendered != nil:
 			takeContent(form, state.rendered)
+			copyAttr(state.rendered, form, aboutAttr)
 		}
 		showErrors(form, nil)
 		removeConflicts(form)
@@ -364,6 +365,9 @@ func (s *submit) showRefusal(r reply, d document) string {
 		default:
 			showAlert(form, cmp.Or(reason, http.StatusText(r.StatusCode)))
 		}
+		if state.isHeld {
+			addLastAlert(form, formChanged)
+		}
 		s.page.showConflicts(form, state)
 	})
 	s.showRefusedConflicts(problems)
@@ -387,6 +391,9 @@ func (s *submit) showForm(page string) bool {
 		}
 		fresh = clone(fresh)
 		takeRecord(fresh, form)
+		if notice := first(fresh, newerAttr); notice != nil { // it is for a browser without JavaScript
+			notice.Parent.RemoveChild(notice)
+		}
 		if s.purpose == rerendering {
 			keepAlerts(form, fresh)
 		}

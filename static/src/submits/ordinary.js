@@ -6,8 +6,9 @@ import { canBeEntry } from "../fields/hidden_entries.js";
 import { pairEchoed } from "../fields/identity.js";
 import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
-import { setDefault } from "../fields/values.js";
 import { copyKey } from "../forms/adopt.js";
+import { takeDefault } from "../forms/conflict_resolution.js";
+import { release, sentByOthers } from "../forms/held.js";
 import { quoteEntries, reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
 import { FIELD, listOf } from "../forms/rerender_answer.js";
@@ -163,6 +164,7 @@ export class OrdinarySubmit {
 		if (data.has("_ls_form") && data.get("_ls_key") === (rendered ?? null)) data.set("_ls_key", this.key);
 		lastRequests.set(form, this);
 		open.add(this);
+		sentByOthers.add(this.form);
 		this.#queued = previous ? previous.#queued : new QueuedSubmits();
 		this.#queued.noteSent({ snapshot: this.snapshot, event: trigger }, hasEarlierEntries);
 		if (!this.#isRender) {
@@ -241,6 +243,7 @@ export class OrdinarySubmit {
 		// In this task, the library can still begin a queued request, and the page gets the refusal.
 		setTimeout(() => {
 			open.delete(this);
+			if (lastRequests.get(this.form) === this && sentByOthers.delete(this.form)) release(this.form);
 			noteProgress();
 		});
 	}
@@ -298,7 +301,7 @@ export class OrdinarySubmit {
 	#keepEntries() {
 		const form = findForm(this) ?? findForm({ ...this, from: this.url.pathname }); // hx-boost shows that address
 		if (!form) return;
-		for (const [old, field] of pairEchoed(this.#before, form)) if (!isHidden(field)) setDefault(field, old);
+		for (const [old, field] of pairEchoed(this.#before, form)) if (!isHidden(field)) takeDefault(field, old);
 		keepShape(form, this.#isRender);
 	}
 

@@ -33,7 +33,7 @@ func openTripPages(t *testing.T, render func(*http.Request, tripPlan) templ.Comp
 		if r.URL.Path == "/other" {
 			body = fixture.Parts(`<h1>Other</h1>`)
 		}
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Trips</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Trips</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/">`, views.Flash(), body, `<a id="away" href="/other">Away</a></body></html>`), err
 	}
 	r := chi.NewRouter()

@@ -42,7 +42,7 @@ func guestSite(t *testing.T, rt *runtime.Runtime, content templ.Component) strin
 	})
 	live.Mount(r)
 	r.Get("/", live.Page(func(r *http.Request) (templ.Component, error) {
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Guest</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Guest</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/"><a id="next" href="?next">Next</a><h1>`, r.URL.RawQuery, `</h1>`, content, `</body></html>`), nil
 	}))
 	ctx, stop := context.WithCancel(context.Background())

@@ -221,7 +221,7 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 		default:
 			body = quoteForm(book.Quote, r.URL.Path)
 		}
-		return fixture.Parts(`<!doctype html><html lang="en-US"><head><title>Quote</title><meta name="viewport" content="width=device-width">`,
+		return fixture.Parts(`<!doctype html><html lang="en-US" data-ls-merge="false"><head><title>Quote</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/"`, bodyAttribute, `>`, fixture.Within(views.Object(theBook), body), `<a id="away" href="/times">Times</a></body></html>`), nil
 	}

@@ -42,7 +42,7 @@ func openTargetPage(t *testing.T, n fixture.Neighbour, body templ.Component) *ch
 	live.Mount(r)
 	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t)))))
 	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) {
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Items</title><link rel="icon" href="data:,">`, views.Script(), n.Script,
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Items</title><link rel="icon" href="data:,">`, views.Script(), n.Script,
 			`</head><body `, n.Body, `><h1>Items</h1><a id="home" href="/">Home</a><a id="away" href="/item/away">Away</a><p id="items"></p>`, body, `</body></html>`), nil
 	}))
 	r.Get("/item/{text}", func(w http.ResponseWriter, r *http.Request) {

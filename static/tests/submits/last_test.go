@@ -43,7 +43,7 @@ func openTeaSiteWith(t *testing.T, p fixture.Window, attributes, around string, 
 		if r.URL.Query().Has("new") || r.URL.Path == "/orders" || strings.HasPrefix(around, onEachPage) {
 			content = fixture.Parts(around, fixture.Within(views.Object(fixture.Desks.Ref("a")), form))
 		}
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Teas</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Teas</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body `, attributes, `>`, views.Flash(), `<main><a id="add" href="/teas?new=1">New</a>`, content, `</main></body></html>`), nil
 	}
 	r := chi.NewRouter()

@@ -42,7 +42,7 @@ func newLayoutSite(t *testing.T, page func(name string, r *http.Request) *layout
 		}
 		w.Header().Set("Content-Security-Policy", fixture.Exact)
 		w.Header().Set("Cache-Control", "no-store")
-		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" %[1]s><head><title>page</title>
+		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false" %[1]s><head><title>page</title>
 			<link rel="stylesheet" href="/lockstep/static/%[2]s/lockstep.css">
 			<script type="module" src="/lockstep/static/%[2]s/lockstep.js"></script>%[3]s</head>
 			<body data-ls-visit="/p" %[4]s><h1>%[5]s</h1>%[6]s</body></html>`,

@@ -84,7 +84,7 @@ func writeShelf(w http.ResponseWriter, r *http.Request) {
 	if r.URL.Path == "/shelf/item" {
 		body = `<h1>item</h1>`
 	}
-	_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>Shelf</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+	_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false"><head><title>Shelf</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 		</head><body data-ls-visit="/shelf">%s%s</body></html>`, static.Digest(), body, fixture.Scope("total", "1", `<b data-ls="total">1</b>`))
 }
 

@@ -78,7 +78,7 @@ func modalPage(r *http.Request, attributes, link, stored string) templ.Component
 				fixture.Within(views.Form(fixture.AddNote, "/rows/note"), fixture.NoteFields("note")),
 				fixture.Within(views.Form(fixture.AddNote, "/rows/note", views.FormKey("last"), views.FormClosesDialog()), fixture.NoteFields("last"))), `</dialog>`)
 	}
-	return fixture.Parts(`<!doctype html><html lang="en"><head><title>Rows</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+	return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false"><head><title>Rows</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 		`</head><body `, attributes, `><main><form action="/rows"><input id="q" name="q" value="`, query.Get("q"), `"></form>`,
 		`<a id="file" href="/file" target="_self">File</a><div data-ls-more><section><b>:`, stored, `</b>`,
 		fixture.Within(desk, checkedRows.Each("rows"+first, first+" "+link)), `</section>`, next, `</div>`, dialog, `</main>`, views.Flash(), `</body></html>`)

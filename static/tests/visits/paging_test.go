@@ -109,7 +109,7 @@ func TestL6_PageOfAnotherUserIsNotAdded(t *testing.T) {
 		if r.FormValue("page") == "" {
 			return false
 		}
-		_, _ = fmt.Fprint(w, `<!doctype html><html lang="en"><script data-ls-user="bob"></script><table data-ls-more>`+listPage("bob", "bob")+`</table>`)
+		_, _ = fmt.Fprint(w, `<!doctype html><html lang="en" data-ls-merge="false"><script data-ls-user="bob"></script><table data-ls-more>`+listPage("bob", "bob")+`</table>`)
 		return true
 	}), fixture.InChromium(t)
 	openList(st, p)

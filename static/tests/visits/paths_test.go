@@ -55,7 +55,7 @@ func writeBoard(w http.ResponseWriter, r *http.Request) {
 	}
 	head := only("script", `<script src="/app/more.js"></script>`, "") + only("language", `<meta name="lockstep-language" content="de">`, "") +
 		only("unstyled", "", `<link rel="stylesheet" href="../app/app.css">`)
-	_, _ = fmt.Fprintf(w, `<!doctype html><html lang="%[1]s"><head><title>board %[2]s</title><meta name="description" content="%[2]s">%[3]s
+	_, _ = fmt.Fprintf(w, `<!doctype html><html lang="%[1]s" data-ls-merge="false"><head><title>board %[2]s</title><meta name="description" content="%[2]s">%[3]s
 		<script type="module" src="/lockstep/static/%[4]s/lockstep.js" data-ls-user="%[5]s"></script></head>
 		<body data-ls-visit="/boards /other/" class="%[2]s"><nav><a id="two" href="2">two</a> <a id="end" href="3#last">end</a>
 		<form action="found"><input id="q" name="q"></form></nav><div role="status" data-ls-flash>%[6]s</div><h1>%[2]s%[7]s</h1>%[8]s

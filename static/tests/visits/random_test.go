@@ -54,7 +54,7 @@ func walkPage(r *http.Request, visitAttribute string) templ.Component {
 		_, _ = fmt.Fprintf(&links, `<a id="%s" href="%s">%[1]s</a> `, id, walkLinks[id])
 	}
 	title := templ.EscapeString(name+" "+tab+" ") + q
-	return fixture.Parts(`<!doctype html><html lang="en" `, only("dark", `data-theme="dark" class="night"`), `><head><title>`, title, `</title>
+	return fixture.Parts(`<!doctype html><html lang="en" data-ls-merge="false" `, only("dark", `data-theme="dark" class="night"`), `><head><title>`, title, `</title>
 		<meta name="description" content="`, title, `"><link rel="icon" href="/lockstep/none"><link rel="stylesheet" href="/files/layout.css">`,
 		views.Script(), only("chart", `<link rel="stylesheet" href="/files/chart.css"><script defer src="/files/chart.js"></script>`),
 		`</head><body class="page `, only("b", "wide"), `" `, visitAttribute, `><script src="/files/layout.js"></script><nav>`, links.String(), `

@@ -40,7 +40,7 @@ func newListSite(t *testing.T, intercept func(http.ResponseWriter, *http.Request
 		}
 		w.Header().Set("Content-Security-Policy", fixture.Exact)
 		w.Header().Set("Cache-Control", "no-store")
-		fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>list %[1]s</title><link rel="stylesheet" href="/list.css">
+		fmt.Fprintf(w, `<!doctype html><html lang="en" data-ls-merge="false"><head><title>list %[1]s</title><link rel="stylesheet" href="/list.css">
 			<script type="module" src="/lockstep/static/%[2]s/lockstep.js"></script></head><body data-ls-visit><header>
 			<a id="red" href="?q=red">red</a> <a id="away" href="/frame">away</a> %[3]s
 			<form data-ls-typing><input id="q" name="q" value="%[1]s"></form><form method="post"><input id="draft"></form></header>

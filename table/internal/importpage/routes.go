@@ -16,6 +16,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 	"github.com/lockstep-go/lockstep/table/internal/importer"
@@ -227,6 +228,7 @@ func (p *Pages) decide(r *http.Request, tx *sql.Tx, d csvimport.Decision) error 
 
 func (p *Pages) download(name string, write func(context.Context, io.Writer, *importer.Importer, csvimport.Import) error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		defer tempfiles.Remove(r)
 		imp, err := p.find(r)
 		if err != nil {
 			p.Live.Page(func(*http.Request) (templ.Component, error) { return nil, err }).ServeHTTP(w, r)

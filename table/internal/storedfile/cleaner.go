@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/tempfiles"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/web/files"
 )
@@ -80,7 +81,7 @@ func (d *Dropped) all() []string {
 func (c *Cleaner) Middleware(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		dropped := &Dropped{}
-		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), droppedKey{}, dropped)))
+		tempfiles.RemoveAfter(next).ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), droppedKey{}, dropped)))
 		if err := c.enqueue(context.WithoutCancel(r.Context()), dropped.all()); err != nil {
 			slog.Warn("unused files stay until the hourly job finds them", "error", err)
 		}
