@@ -176,18 +176,10 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 	if p.attached.unreadAfter != "" && senderOf(p.r) == pageScript { // its form still has the entries that were not read
 		return nil, nil
 	}
-	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
-	outcome.Form, outcome.Values, outcome.Files = p.form.Get(viewserver.FieldForm), p.entries(), p.keptFiles()
-	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
-	page := p.live.pageFor(p.r)
-	page.Outcome, page.Address = outcome, p.pageOfForm()
-	if p.edit != nil && p.edit.IsFromOwnPage { // the visitor may have named another one
-		page.Address = addressOf(p.r)
-	}
+	outcome.Files = p.keptFiles()
+	ctx, page := p.pageAgain(outcome)
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
-	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
-	ctx = context.WithValue(ctx, formPageKey{}, page.Address)
 	if err := p.renderForSentRecord(ctx, page, body); err != nil {
 		return nil, err
 	}
@@ -200,6 +192,22 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 		return nil, nil
 	}
 	return slices.Clone(html), nil
+}
+
+// pageAgain returns the context and the page with which Answer.Again is rendered. It adds the entries to the outcome, which may be nil.
+func (p *post) pageAgain(outcome *viewserver.Outcome) (context.Context, viewserver.Page) {
+	if outcome != nil {
+		outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
+		outcome.Form, outcome.Values = p.form.Get(viewserver.FieldForm), p.entries()
+		outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
+	}
+	page := p.live.pageFor(p.r)
+	page.Outcome, page.Address = outcome, p.pageOfForm()
+	if p.edit != nil && p.edit.IsFromOwnPage { // the visitor may have named another one
+		page.Address = addressOf(p.r)
+	}
+	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
+	return context.WithValue(ctx, formPageKey{}, page.Address), page
 }
 
 // renderForSentRecord renders the page of Answer.Again, with the outcome in the form that has the sent hidden id. In a loop, that can be
@@ -249,6 +257,9 @@ func (p *post) warnAboutAgain(hasForm bool, absent []string) {
 	if !hasForm {
 		p.logSuspicion("the page of Answer.Again lacks the form that was sent, so the visitor gets only the reason: " +
 			"it must render that form with the same address and FormKey")
+	}
+	if len(p.unoffered) > 0 { // logUnoffered has said more
+		return
 	}
 	// A visitor can send any name. Those that the input does not have are not the application's mistake, unless its own code made them.
 	isOwn := func(name string) bool { return p.input.Label(name) != "" || !p.form.Has(name) }

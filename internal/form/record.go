@@ -17,6 +17,7 @@ func NamesRecord(id string) bool {
 // Rendered is a form on the page of a refusal.
 type Rendered struct {
 	Form  string // its id
+	Name  string // of its message with the actor type, or of its views.FormType
 	Loop  string // is equal for the forms whose ids differ only by their position
 	Given string // the hidden id that the template has given it, before a sent one has replaced that
 }
