@@ -35,7 +35,7 @@ func (engine) Offers(page []byte, rendered form.Page) []form.Offer {
 	r.read(page)
 	offers := r.offers()
 	for i, f := range r.forms {
-		offers[i].Form = names[f.libraryID]
+		offers[i].ID, offers[i].Form = f.libraryID, names[f.libraryID]
 	}
 	return offers
 }

@@ -187,7 +187,7 @@ func TestIdempotencyKeyBelongsToOneVisitorAndMessage(t *testing.T) {
 	live := newLive(t, rt)
 	r := shop(live)
 	shared := func(*http.Request) (actors.Ref[fixture.Cart], error) { return fixture.Carts.Ref("ours"), nil }
-	r.Post("/ours/add", web.Action(live, fixture.Add, shared, web.Answer{Next: "/"}))
+	r.Post("/ours/add", web.Action(live, fixture.Add, shared, web.Answer{Next: "/", Editable: []string{"sku", "qty"}}))
 	r.Post("/ours/close", web.Action(live, fixture.Close, shared, web.Answer{Next: "/"}))
 	page := body(get(t, r, "/cart/ours", ada))
 	if !strings.Contains(page, "_ls_key") {
@@ -395,7 +395,7 @@ func TestOutcomeOfReturnsFieldAndDetailsInsideTheForm(t *testing.T) {
 		}), nil
 	}
 	target := func(*http.Request) (actors.Ref[fixture.Cart], error) { return fixture.Carts.Ref("a"), nil }
-	h := web.Action(live, fixture.Add, target, web.Answer{Next: "/", Again: again})
+	h := web.Action(live, fixture.Add, target, web.Answer{Next: "/", Again: again, Editable: []string{"sku", "qty"}})
 	id := formID(t, body(get(t, live.Page(again), "/", nil)), "/add")
 	post(t, h, "/add", "qty=x&_ls_form="+id, nil)
 	post(t, h, "/add", "qty=0&_ls_form="+id, nil)
@@ -446,11 +446,13 @@ func TestNextForDependsOnRequestAndResult(t *testing.T) {
 	target := func(r *http.Request) (actors.Ref[fixture.Cart], error) {
 		return fixture.Carts.Ref(chi.URLParam(r, "id")), nil
 	}
-	r.Post("/cart/{id}/add", web.Action(live, fixture.Add, target, web.Answer{NextFor: func(r *http.Request, _ any) string { return "/cart/" + chi.URLParam(r, "id") }}))
+	toCart := func(r *http.Request, _ any) string { return "/cart/" + chi.URLParam(r, "id") }
+	r.Post("/cart/{id}/add", web.Action(live, fixture.Add, target, web.Answer{NextFor: toCart, Editable: []string{"sku", "qty"}}))
 	if w := post(t, r, "/cart/7/add", "sku=a&qty=1", nil); w.Header().Get("Location") != "/cart/7" {
 		t.Errorf("redirected to %q", w.Header().Get("Location"))
 	}
-	r.Post("/cart/{id}/count", web.Action(live, fixture.Add, target, web.Answer{NextFor: func(_ *http.Request, result any) string { return fmt.Sprint("/count/", result) }}))
+	toCount := func(_ *http.Request, result any) string { return fmt.Sprint("/count/", result) }
+	r.Post("/cart/{id}/count", web.Action(live, fixture.Add, target, web.Answer{NextFor: toCount, Editable: []string{"sku", "qty"}}))
 	if w := post(t, r, "/cart/8/count", "sku=a&qty=3", nil); w.Header().Get("Location") != "/count/3" {
 		t.Errorf("redirected to %q, want the result in the address", w.Header().Get("Location"))
 	}
@@ -483,7 +485,7 @@ func TestFillSetsValuesThatVisitorsCannotChoose(t *testing.T) {
 	rt, r := openShop(t)
 	live := newLive(t, rt)
 	target := func(r *http.Request) (actors.Ref[fixture.Cart], error) { return myCart(r), nil }
-	again := web.Answer{Next: "/cart", Again: cartPage}
+	again := web.Answer{Next: "/cart", Again: cartPage, Editable: []string{"sku", "qty"}}
 	r.Post("/buy", web.Action(live, fixture.Add, target, again, func(r *http.Request, in *fixture.AddItem) error {
 		user := fixture.ViewerOf(r.Context()).Name
 		if user == "" {
@@ -542,7 +544,7 @@ func TestTimesInFormsAreReadInTheConfiguredLocation(t *testing.T) {
 	} {
 		rt := runtimetest.Open(t, Visits)
 		live := newLive(t, rt.Runtime, func(c *web.Config) { c.Location = location })
-		if w := post(t, web.Action(live, Plan, target, web.Answer{Next: "/"}), "/", entered, ada); w.Code != 303 {
+		if w := post(t, web.Action(live, Plan, target, web.Answer{Next: "/", Editable: []string{"at"}}), "/", entered, ada); w.Code != 303 {
 			t.Fatalf("%d %s", w.Code, body(w))
 		}
 		if got := runtimetest.Snapshot(t, rt, Visits.Ref("v")).At.UTC().Format(time.RFC3339); got != want {

@@ -15,7 +15,7 @@ func echoMemo(t *testing.T) http.Handler {
 	echo := func(_ http.ResponseWriter, r *http.Request, in memoInput) (string, error) {
 		return in.Body + "|" + r.FormValue("body") + "|" + r.FormValue("tab"), nil
 	}
-	return web.Handle(newLive(t, runtimetest.Open(t, tills).Runtime), addMemo, echo, web.Answer{Stay: true})
+	return web.Handle(newLive(t, runtimetest.Open(t, tills).Runtime), addMemo, echo, memoStays)
 }
 
 var wantsJSON = header{"Accept": "application/json"}

@@ -439,7 +439,8 @@ func TestE4_HandlerWithAMisplacedEditIsRefused(t *testing.T) {
 		{handleOf[actors.Edit[nestedEdit]](live), "make the Edit itself the input"},
 		{handleOf[actors.Edit[string]](live), "needs a struct"},
 		{handleOf[patronEdit](live, "editor"), `has no field "editor"`},
-		{handleOf[patron](live, "name"), "needs an input that is an actors.Edit"},
+		{handleOf[patron](live, "editor"), `has no field "editor"`},
+		{handleOf[patron](live, "loans.0.title"), `has no field "loans.0.title"`},
 	} {
 		func() {
 			defer func() {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/a-h/templ"
 
@@ -46,7 +47,7 @@ func (s *submission) checkOffer() error {
 		return nil
 	}
 
-	offers, err := s.renderOffers()
+	offers, err := s.findOffers(request, left)
 	if err != nil && (errorOf(err).Status == http.StatusServiceUnavailable || errors.Is(err, context.Canceled)) {
 		return err
 	}
@@ -54,12 +55,13 @@ func (s *submission) checkOffer() error {
 	if err != nil && senderOf(s.r) == program { // for other senders, the refusal renders the page again and logs that
 		s.live.logFailure(s.r, errorOf(err), err)
 	}
-	shown, hasForm := request.NamesIn(offers, s.pageOfForm())
-	if left = form.WithoutOffered(left, s.input.Patterns(shown, false)); len(left) == 0 {
-		return nil
+	for _, o := range offers {
+		if left = form.WithoutOffered(left, s.input.Patterns(o.Names, false)); len(left) == 0 {
+			return nil
+		}
 	}
 	s.unoffered = left
-	if !isSealed && !hasForm && s.form.Has(viewserver.FieldForm) {
+	if !isSealed && len(offers) == 0 && s.form.Has(viewserver.FieldForm) {
 		return errOutOfDate
 	}
 	var list []*Error
@@ -70,15 +72,32 @@ func (s *submission) checkOffer() error {
 	return errorAbout(list)
 }
 
-// renderOffers returns the offers on the page of Answer.Again. A form gets its entries there, because they can decide which fields it has.
-func (p *post) renderOffers() ([]form.Offer, error) {
+// findOffers returns the offers for a request on the page of Answer.Again. The form gets its entries there, because they can decide which
+// fields it has. JSON names no form, so its rows take a second render if the form begins without them.
+func (p *post) findOffers(request editform.Submit, sent []form.Sent) ([]form.Offer, error) {
 	if p.answer.Again == nil {
 		return nil, nil
 	}
-	var outcome *viewserver.Outcome
 	if p.form != nil {
-		outcome = &viewserver.Outcome{Rerender: "form"}
+		return p.renderOffers(request, p.withEntries(&viewserver.Outcome{Rerender: "form"}))
 	}
+	offers, err := p.renderOffers(request, nil)
+	if err != nil || len(offers) == 0 || offers[0].ID == "" {
+		return offers, err
+	}
+	rows := map[string][]string{}
+	for _, s := range form.WithoutOffered(slices.Clone(sent), p.input.Patterns(offers[0].Names, false)) {
+		if s.Name != s.Pattern {
+			rows[s.Name] = []string{""}
+		}
+	}
+	if len(rows) == 0 {
+		return offers, nil
+	}
+	return p.renderOffers(request, &viewserver.Outcome{Form: offers[0].ID, Rerender: "form", Values: rows})
+}
+
+func (p *post) renderOffers(request editform.Submit, outcome *viewserver.Outcome) ([]form.Offer, error) {
 	ctx, page := p.pageAgain(outcome)
 	page.NeededForm = "*" // no form has that id, so each lazy Object is read
 	body := templ.GetBuffer()
@@ -87,7 +106,7 @@ func (p *post) renderOffers() ([]form.Offer, error) {
 	if _, err := p.live.renderOnce(p.r.WithContext(form.WithPage(ctx, &forms)), p.answer.Again, page, body); err != nil {
 		return nil, err
 	}
-	return viewserver.Views.Offers(body.Bytes(), forms), nil
+	return request.FindOffers(viewserver.Views.Offers(body.Bytes(), forms), page.Address), nil
 }
 
 // logUnoffered logs the first field for which checkOffer has refused a submit. A visitor of a correct program can cause that too.

@@ -177,7 +177,7 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 		return nil, nil
 	}
 	outcome.Files = p.keptFiles()
-	ctx, page := p.pageAgain(outcome)
+	ctx, page := p.pageAgain(p.withEntries(outcome))
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
 	if err := p.renderForSentRecord(ctx, page, body); err != nil {
@@ -194,13 +194,16 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 	return slices.Clone(html), nil
 }
 
-// pageAgain returns the context and the page with which Answer.Again is rendered. It adds the entries to the outcome, which may be nil.
+// withEntries adds to an outcome what the form has sent, without its files.
+func (p *post) withEntries(outcome *viewserver.Outcome) *viewserver.Outcome {
+	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
+	outcome.Form, outcome.Values = p.form.Get(viewserver.FieldForm), p.entries()
+	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
+	return outcome
+}
+
+// pageAgain returns the context and the page with which Answer.Again is rendered. The outcome may be nil.
 func (p *post) pageAgain(outcome *viewserver.Outcome) (context.Context, viewserver.Page) {
-	if outcome != nil {
-		outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
-		outcome.Form, outcome.Values = p.form.Get(viewserver.FieldForm), p.entries()
-		outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
-	}
 	page := p.live.pageFor(p.r)
 	page.Outcome, page.Address = outcome, p.pageOfForm()
 	if p.edit != nil && p.edit.IsFromOwnPage { // the visitor may have named another one

@@ -16,7 +16,8 @@ const FieldOffer = "_ls_fields"
 
 // Offer is what a browser can send by POST from one form element.
 type Offer struct {
-	Form    string   // the Name of its Rendered, or "" if the application has written the element
+	ID      string   // the Form of its Rendered, or "" if the application has written the element
+	Form    string   // the Name of its Rendered, or ""
 	Actions []string // the address of the form; empty if its method is not POST
 	Others  []string // the addresses to which its buttons send it
 	Names   []string // of its controls that are not disabled

@@ -139,10 +139,11 @@ func newOffice(t *testing.T) *office {
 	o.files = &faultyFiles{Store: files.Dir(o.folder)}
 	o.web = o.start(o.files)
 	live, router := o.web.live, o.web.router
-	router.Post("/memos", web.Write(live, memoForm, func(*http.Request, *sql.Tx, memo) (int, error) { return 1, nil }, web.Answer{Stay: true}))
-	router.Post("/scans", web.Write(live, scanForm, func(*http.Request, *sql.Tx, scan) (int, error) { return 1, nil }, web.Answer{Stay: true}))
+	withText, withFile := web.Answer{Stay: true, Editable: []string{"text"}}, web.Answer{Stay: true, Editable: []string{"file"}}
+	router.Post("/memos", web.Write(live, memoForm, func(*http.Request, *sql.Tx, memo) (int, error) { return 1, nil }, withText))
+	router.Post("/scans", web.Write(live, scanForm, func(*http.Request, *sql.Tx, scan) (int, error) { return 1, nil }, withFile))
 	router.Post("/signs", web.Action(live, setSign, func(*http.Request) (actors.Ref[sign], error) { return signs.Ref("a"), nil }, web.Answer{Stay: true}))
-	router.Post("/panics", web.Handle(live, memoForm, func(http.ResponseWriter, *http.Request, memo) (int, error) { panic("no ink") }, web.Answer{Stay: true}))
+	router.Post("/panics", web.Handle(live, memoForm, func(http.ResponseWriter, *http.Request, memo) (int, error) { panic("no ink") }, withText))
 	return o
 }
 

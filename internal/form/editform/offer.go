@@ -95,16 +95,12 @@ func (s Submit) OpenOffer(keys [][]byte, seal string) ([]string, bool) {
 // maxReceivers limits the MACs of a seal that count.
 const maxReceivers = 2 * form.MaxRows
 
-// NamesIn returns the names of the offers that lead to the request, and reports whether one does. They are on the page that answers the
-// request, which the visitor has named by its path and query.
-func (s Submit) NamesIn(offers []form.Offer, page string) (names []string, isOffered bool) {
+// FindOffers returns the offers that lead to the request. They are on the page that answers it, whose path and query the visitor has named.
+func (s Submit) FindOffers(offers []form.Offer, page string) []form.Offer {
 	own, at := s.receivers(), Place{Page: page, Post: Post{Address: s.Address}}
-	for _, o := range offers {
-		if slices.ContainsFunc(receiversOf(o, at), func(r receiver) bool { return slices.Contains(own, r) }) {
-			names, isOffered = append(names, o.Names...), true
-		}
-	}
-	return names, isOffered
+	return slices.DeleteFunc(offers, func(o form.Offer) bool {
+		return !slices.ContainsFunc(receiversOf(o, at), func(r receiver) bool { return slices.Contains(own, r) })
+	})
 }
 
 // addressesTo returns all addresses and actions that can have led to a request. A proxy can have stripped a part of basePath.
