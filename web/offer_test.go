@@ -210,6 +210,9 @@ func TestS40_SubmitSetsOnlyWhatItsFormShows(t *testing.T) {
 		s.expect(s.action, s.open()+"lines.0=", "lines.0")
 		s.expect(s.action, `{"lines":[],"ship":{}}`, "lines ship")
 
+		s.action = ""
+		s.expect("/purchases/1?tab=2", `{"title":"Desk"}`, "")
+
 		s.action = "/purchases/1?approved=true"
 		if got := body(post(t, s, s.action, s.open()+"title=Desk", wantsJSON)); got != `{"result":{"title":"Desk","buyer":"ada"}}`+"\n" {
 			t.Errorf("with a field in the query: %s", got)

@@ -206,7 +206,7 @@ func (p *post) withEntries(outcome *viewserver.Outcome) *viewserver.Outcome {
 func (p *post) pageAgain(outcome *viewserver.Outcome) (context.Context, viewserver.Page) {
 	page := p.live.pageFor(p.r)
 	page.Outcome, page.Address = outcome, p.pageOfForm()
-	if p.edit != nil && p.edit.IsFromOwnPage { // the visitor may have named another one
+	if p.form == nil || p.edit != nil && p.edit.IsFromOwnPage { // JSON comes from no page, and a visitor may have named another one
 		page.Address = addressOf(p.r)
 	}
 	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
@@ -244,8 +244,8 @@ func (p *post) renderForSentRecord(ctx context.Context, page viewserver.Page, bo
 type formPageKey struct{}
 
 // PageURL returns the path and query of the page that a [PageFunc] renders. As Answer.Again, the function gets the POST, and PageURL
-// returns the address of the page that had the form. So one function can read its filters in both cases: web.PageURL(r).Query(). A
-// visitor can send any address.
+// returns the address of the page that had the form, or that of the POST if it has JSON. So one function can read its filters in both
+// cases: web.PageURL(r).Query(). A visitor can send any address.
 func PageURL(r *http.Request) *url.URL {
 	if address, ok := r.Context().Value(formPageKey{}).(string); ok {
 		if u, err := url.ParseRequestURI(address); err == nil {
