@@ -176,18 +176,10 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 	if p.attached.unreadAfter != "" && senderOf(p.r) == pageScript { // its form still has the entries that were not read
 		return nil, nil
 	}
-	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
-	outcome.Form, outcome.Values, outcome.Files = p.form.Get(viewserver.FieldForm), p.entries(), p.keptFiles()
-	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
-	page := p.live.pageFor(p.r)
-	page.Outcome, page.Address = outcome, p.pageOfForm()
-	if p.edit != nil && p.edit.IsFromOwnPage { // the visitor may have named another one
-		page.Address = addressOf(p.r)
-	}
+	outcome.Files = p.keptFiles()
+	ctx, page := p.pageAgain(p.withEntries(outcome))
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
-	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
-	ctx = context.WithValue(ctx, formPageKey{}, page.Address)
 	if err := p.renderForSentRecord(ctx, page, body); err != nil {
 		return nil, err
 	}
@@ -200,6 +192,25 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 		return nil, nil
 	}
 	return slices.Clone(html), nil
+}
+
+// withEntries adds to an outcome what the form has sent, without its files.
+func (p *post) withEntries(outcome *viewserver.Outcome) *viewserver.Outcome {
+	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
+	outcome.Form, outcome.Values = p.form.Get(viewserver.FieldForm), p.entries()
+	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
+	return outcome
+}
+
+// pageAgain returns the context and the page with which Answer.Again is rendered. The outcome may be nil.
+func (p *post) pageAgain(outcome *viewserver.Outcome) (context.Context, viewserver.Page) {
+	page := p.live.pageFor(p.r)
+	page.Outcome, page.Address = outcome, p.pageOfForm()
+	if p.form == nil || p.edit != nil && p.edit.IsFromOwnPage { // JSON comes from no page, and a visitor may have named another one
+		page.Address = addressOf(p.r)
+	}
+	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
+	return context.WithValue(ctx, formPageKey{}, page.Address), page
 }
 
 // renderForSentRecord renders the page of Answer.Again, with the outcome in the form that has the sent hidden id. In a loop, that can be
@@ -233,8 +244,8 @@ func (p *post) renderForSentRecord(ctx context.Context, page viewserver.Page, bo
 type formPageKey struct{}
 
 // PageURL returns the path and query of the page that a [PageFunc] renders. As Answer.Again, the function gets the POST, and PageURL
-// returns the address of the page that had the form. So one function can read its filters in both cases: web.PageURL(r).Query(). A
-// visitor can send any address.
+// returns the address of the page that had the form, or that of the POST if it has JSON. So one function can read its filters in both
+// cases: web.PageURL(r).Query(). A visitor can send any address.
 func PageURL(r *http.Request) *url.URL {
 	if address, ok := r.Context().Value(formPageKey{}).(string); ok {
 		if u, err := url.ParseRequestURI(address); err == nil {
@@ -249,6 +260,9 @@ func (p *post) warnAboutAgain(hasForm bool, absent []string) {
 	if !hasForm {
 		p.logSuspicion("the page of Answer.Again lacks the form that was sent, so the visitor gets only the reason: " +
 			"it must render that form with the same address and FormKey")
+	}
+	if len(p.unoffered) > 0 { // logUnoffered has said more
+		return
 	}
 	// A visitor can send any name. Those that the input does not have are not the application's mistake, unless its own code made them.
 	isOwn := func(name string) bool { return p.input.Label(name) != "" || !p.form.Has(name) }
