@@ -83,9 +83,10 @@ func (r Rows[T]) Restore(ctx context.Context, tx *sql.Tx, ids []string) (int64, 
 	return r.rows.Restore(ctx, tx, ids)
 }
 
-// Selection is the input of a form that acts on checked rows.
+// Selection is the input of a form that acts on checked rows, or is embedded in that. A submit can set its ids although they are outside of
+// the form, so web.Answer.Editable need not list them.
 type Selection struct {
-	IDs []string `json:"ids"`
+	IDs []string `json:"ids" lockstep:"selection"`
 }
 
 // maxSelected limits a Selection, because each id is a parameter of one statement.

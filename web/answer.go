@@ -29,6 +29,7 @@ type Answer struct {
 	NextFor func(r *http.Request, result any) string
 	// Again renders the page that contains the form, usually with the function that Page has. It is called with the POST
 	// if the submit was refused or the form asks to be rendered again, and the form on it shows the reason and the visitor's entries.
+	// It is also called to find the form's fields, if a submit sets one that neither the form's seal nor Editable has.
 	// It is called only for a visitor whom the fill functions and the form's rule allow.
 	// [PageURL] returns the address of that page. Nil: a visitor without JavaScript sees an error page.
 	Again PageFunc
@@ -45,9 +46,11 @@ type Answer struct {
 	// Check finds wrong fields with the help of the database, while the user types. [CheckWith] makes one.
 	Check Check
 
-	// Editable lists the fields that a program may change with JSON if the input is an actors.Edit. The name of a nested struct stands for
-	// all of its fields, and that of a list for all fields of its rows that are not closed. By default there are none, because JSON has no
-	// sealed list of fields, and every visitor who may use the form can send it. It has no effect on forms.
+	// Editable lists the fields that every sender may set although no form shows them: those that a script adds, and those of a program
+	// that sends JSON. The name of a nested struct stands for all of its fields, and that of a list for all fields of its rows that are not
+	// closed. "lines.*.qty" is one field of each row.
+	//
+	// If the input is an actors.Edit, it lists all that JSON may change, and a list only as a whole. It has no effect on an edit form.
 	Editable []string
 
 	// NextFrom is NextFor for an address that depends on the result, which it gets with its type. [Result] makes one.

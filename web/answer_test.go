@@ -77,7 +77,9 @@ func TestS18_StayReturnsToThePageOfTheForm(t *testing.T) {
 }
 
 func TestS18_NextIsNotAnotherSiteByAccident(t *testing.T) {
-	s := newClubSite(t, web.Answer{Next: "/home", NextFor: func(r *http.Request, _ any) string { return r.URL.Query().Get("next") }})
+	s := newClubSite(t, web.Answer{
+		Next: "/home", NextFor: func(r *http.Request, _ any) string { return r.URL.Query().Get("next") }, Editable: []string{"name", "age"},
+	})
 	for i, tc := range []struct {
 		next    string
 		allowed bool

@@ -17,7 +17,9 @@ import (
 // BenchmarkValidation compares the CPU time of a request for validation with that of a submit of the same form, over HTTP and on an SQLite
 // file. The time includes that of a minimal client.
 func BenchmarkValidation(b *testing.B) {
-	srv := httptest.NewServer(shop(newLive(b, fileRuntime(b))))
+	site := shop(newLive(b, fileRuntime(b)))
+	seal := sealOf(b, body(get(b, site, "/cart", nil)))
+	srv := httptest.NewServer(site)
 	defer srv.Close()
 	conn, err := net.Dial("tcp", srv.Listener.Addr().String())
 	if err != nil {
@@ -30,7 +32,7 @@ func BenchmarkValidation(b *testing.B) {
 		before := processCPU(b)
 		for range 50 {
 			sent++
-			entries := fmt.Sprintf("sku=mug&qty=1&_ls_key=%d", sent)
+			entries := fmt.Sprintf("sku=mug&qty=1&%s&_ls_key=%d", seal, sent)
 			const request = "POST /cart/add HTTP/1.1\r\nHost: a\r\nOrigin: http://a\r\nLockstep-Action: 1\r\nLockstep-Page: /cart\r\nX-User: %d\r\n" +
 				"Content-Type: %s\r\nContent-Length: %d\r\n\r\n%s"
 			if _, err := fmt.Fprintf(conn, request, sent/25, contentType, len(entries), entries); err != nil {

@@ -36,10 +36,11 @@ func remarkHandlers(t *testing.T, log *lockedBuffer, fill func(*http.Request, *s
 	target := func(*http.Request) (actors.Ref[Room], error) { return guestbooks.Ref("g"), nil }
 	write := func(_ *http.Request, _ *sql.Tx, in signedRemark) (signedRemark, error) { return in, nil }
 	handle := func(_ http.ResponseWriter, _ *http.Request, in signedRemark) (signedRemark, error) { return in, nil }
+	answer := web.Answer{Stay: true, Editable: []string{"text"}}
 	return map[string]http.Handler{
-		"Action": identify(web.Action(live, signGuestbook, target, stay, fill)),
-		"Write":  identify(web.Write(live, remarkForm, write, stay, fill)),
-		"Handle": identify(web.Handle(live, remarkForm, handle, stay, fill)),
+		"Action": identify(web.Action(live, signGuestbook, target, answer, fill)),
+		"Write":  identify(web.Write(live, remarkForm, write, answer, fill)),
+		"Handle": identify(web.Handle(live, remarkForm, handle, answer, fill)),
 	}
 }
 

@@ -105,7 +105,7 @@ func (s *clubSite) hidden(page string, h header) string {
 
 func hiddenOf(page htmlPage) string {
 	hidden := url.Values{}
-	for _, name := range []string{"_ls_form", "_ls_key", "_ls_shown"} {
+	for _, name := range []string{"_ls_form", "_ls_key", "_ls_fields", "_ls_shown"} {
 		hidden[name] = page.values("[name="+name+"]", "value")
 	}
 	return hidden.Encode() + "&"

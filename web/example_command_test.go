@@ -50,7 +50,10 @@ func guestsPage() templ.Component {
 	object := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		return views.Object(Guests.With(struct{}{})).Render(templ.WithChildren(ctx, GuestCount), w)
 	})
-	return templ.Join(views.Script(), object)
+	form := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		return AddGuest.Form("/guests").Render(templ.WithChildren(ctx, templ.Raw(`<input name="name"><button>Add</button>`)), w)
+	})
+	return templ.Join(views.Script(), object, form)
 }
 
 // A form inserts a row, and a page shows a live query of its table. A program would end with live.Serve(ctx, addr, r), and open pages would

@@ -60,7 +60,8 @@ func signInAda(_ http.ResponseWriter, _ *http.Request, in Credentials) (string, 
 
 func ExampleHandle() {
 	withExampleLive(func(live *web.Live) {
-		signIn := web.Handle(live, SignInForm, signInAda, web.Answer{Next: "/"})
+		// No page shows the form here, so Editable names the fields that a request may set.
+		signIn := web.Handle(live, SignInForm, signInAda, web.Answer{Next: "/", Editable: []string{"name", "password"}})
 
 		fmt.Print(sendExample(signIn, "application/json", `{"name":"ada","password":"correct horse"}`).Body)
 		fmt.Println(sendExample(signIn, "application/json", `{"name":"ada","password":"guess"}`).Code)
@@ -72,7 +73,7 @@ func ExampleHandle() {
 
 func ExampleAnswer_flash() {
 	withExampleLive(func(live *web.Live) {
-		signIn := web.Handle(live, SignInForm, signInAda, web.Answer{Next: "/", Flash: "Welcome back."})
+		signIn := web.Handle(live, SignInForm, signInAda, web.Answer{Next: "/", Flash: "Welcome back.", Editable: []string{"name", "password"}})
 
 		answer := sendExample(signIn, "application/x-www-form-urlencoded", "name=ada&password=correct+horse")
 		next := httptest.NewRequest("GET", answer.Header().Get("Location"), nil)

@@ -172,7 +172,8 @@ func TestS34_CancelledUploadOfARepeatKeepsItsKey(t *testing.T) {
 
 func TestS9_SendAgainDoesNotLeaveAPageWithLaterEntries(t *testing.T) {
 	s := openLossySite(t, `<input name="text">`)
-	s.Handler = web.Action(s.live, addComment, func(*http.Request) (actors.Ref[ticket], error) { return tickets.Ref("1"), nil }, web.Answer{Next: "/sign-in"})
+	s.Handler = web.Action(s.live, addComment, func(*http.Request) (actors.Ref[ticket], error) { return tickets.Ref("1"), nil },
+		web.Answer{Next: "/sign-in", Editable: commentFields})
 	s.mode.Store(losingAnswers)
 	s.Click("#send")
 	s.WaitFor(`ended.join() === "unknown"`)

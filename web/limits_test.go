@@ -94,7 +94,7 @@ func TestS36_EverythingThatRunsTheCheckHasOneRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		live, checks := newLive(t, runtimetest.Open(t, tills).Runtime, func(c *web.Config) { c.MaxChecks = 3 }), 0
 		check := web.CheckWith(func(*http.Request, sheet, *actors.Problems) error { checks++; return nil })
-		s := &ticketSite{t: t, Handler: web.Handle(live, addSheet, acceptAny[sheet], web.Answer{Stay: true, Check: check})}
+		s := &ticketSite{t: t, Handler: web.Handle(live, addSheet, acceptAny[sheet], web.Answer{Stay: true, Check: check, Editable: []string{"file", "page"}})}
 		wrong := url.Values{"page": {"many"}}
 		for _, kind := range []string{"submit", "validation", "next step"} {
 			s.sendKind(kind, "/", wrong, asScript)
@@ -133,7 +133,7 @@ func TestS36_UnusedUploadsOfAVisitorAreLimited(t *testing.T) {
 			})
 		}
 		site := func(live *web.Live) *ticketSite {
-			return &ticketSite{t: t, Handler: web.Handle(live, addSheet, acceptAny[sheet], web.Answer{Stay: true})}
+			return &ticketSite{t: t, Handler: web.Handle(live, addSheet, acceptAny[sheet], web.Answer{Stay: true, Editable: []string{"file", "page"}})}
 		}
 		want := func(what string, got, want int) {
 			t.Helper()
@@ -156,7 +156,7 @@ func TestS36_UnusedUploadsOfAVisitorAreLimited(t *testing.T) {
 		want("after an hour", s.uploadsUntilRefused(visitor), 5)
 
 		want("by default", other.uploadsUntilRefused(visitor), 200)
-		many := &ticketSite{t: t, Handler: web.Handle(process(1), addSheets, acceptAny[sheets], web.Answer{Stay: true})}
+		many := &ticketSite{t: t, Handler: web.Handle(process(1), addSheets, acceptAny[sheets], web.Answer{Stay: true, Editable: []string{"file"}})}
 		want("if the tags allow more", many.uploadsUntilRefused(visitor), 8)
 	})
 }

@@ -110,6 +110,7 @@ func TestPanicsOfApplicationCodeAreLoggedWithStack(t *testing.T) {
 	explode := func() { panic("the fuse is broken") }
 	target := func(*http.Request) (actors.Ref[fixture.Cart], error) { return fixture.Carts.Ref("a"), nil }
 	add := func(a web.Answer, fill ...func(*http.Request, *fixture.AddItem) error) http.Handler {
+		a.Editable = []string{"sku", "qty"}
 		return web.Action(live, fixture.Add, target, a, fill...)
 	}
 	for name, h := range map[string]http.Handler{

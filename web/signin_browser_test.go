@@ -119,7 +119,7 @@ func TestS23_HandlesReachTheirFieldsBehindOtherMiddleware(t *testing.T) {
 	handle := web.Handle(s.live, addAttachedRows, func(_ http.ResponseWriter, _ *http.Request, in attachedRows) (int, error) {
 		names.Store(in.Rows[0].File.Name + " " + in.Rows[1].File.Name)
 		return 0, nil
-	}, web.Answer{Stay: true})
+	}, web.Answer{Stay: true, Editable: []string{"rows"}})
 	s.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r.FormValue("language")
 		handle(w, r)

@@ -53,6 +53,8 @@ var (
 	tickets     = actors.Define("ticket", func() ticket { return ticket{} })
 	addComment  = actors.Message[comment, int](tickets, "comment")
 	commentForm = views.DefineForm[comment]("comment")
+
+	commentFields = []string{"text", "stars", "file", "rows"} // which tests send without a form that shows them
 )
 
 func init() {
@@ -118,6 +120,7 @@ func (s *ticketSite) serve(rt web.Runtime, adjust ...func(*web.Config)) {
 		s.record("Check")
 		return nil
 	})}
+	answer.Editable = commentFields
 	fill := func(_ *http.Request, in *comment) error {
 		s.record("fill")
 		in.site = s

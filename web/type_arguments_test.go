@@ -25,7 +25,7 @@ func checkResult[Out any](t *testing.T, rows *web.Live, result Out, wantJSON str
 	live := newLive(t, runtimetest.Open(t, typ).Runtime)
 
 	var got []any
-	answer := web.Answer{NextFor: func(_ *http.Request, result any) string {
+	answer := web.Answer{Editable: []string{"body"}, NextFor: func(_ *http.Request, result any) string {
 		got = append(got, result)
 		return "/"
 	}}

@@ -41,7 +41,8 @@ func TestPolicyIsAskedAboutACallThatAWrapperHasChanged(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answer := post(t, web.Action(live, engrave, web.To(plates.Ref("ada")), web.Answer{Next: "/"}), "/", "Name=Ada", nil)
+		action := web.Action(live, engrave, web.To(plates.Ref("ada")), web.Answer{Next: "/", Editable: []string{"Name"}})
+		answer := post(t, action, "/", "Name=Ada", nil)
 		if name := runtimetest.Snapshot(t, rt, plates.Ref(to)).Name; answer.Code != want.status || name != want.name {
 			t.Errorf("forwarded to %s: status %d and name %q, want %v", to, answer.Code, name, want)
 		}

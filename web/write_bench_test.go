@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/a-h/templ"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -31,8 +32,9 @@ func BenchmarkWrite(b *testing.B) {
 				dialect, singly := strings.CutSuffix(name, "-singly")
 				db := openMemoDatabase(b, dialect, false)
 				db.commitsSingly = singly
-				plain, write := db.comparedHandlers(db.process(b).live(b, memoKeyOld), statements)
-				compareWrites(b, plain, write)
+				live := db.process(b).live(b, memoKeyOld)
+				plain, write := db.comparedHandlers(live, statements)
+				compareWrites(b, live, plain, write)
 			})
 		}
 	}
@@ -63,7 +65,7 @@ func BenchmarkWriteEdit(b *testing.B) {
 				live, answer := h.process(b).live(b, memoKeyOld), web.Answer{Next: "/", Editable: []string{"note"}}
 				plain := web.WriteCommand(live, replaceBooking, func(r *http.Request, tx *sql.Tx, in booking) error {
 					return save(r, tx, func(row *booking) error { row.Note = in.Note; return nil })
-				}, web.Answer{Next: "/"})
+				}, answer)
 				edit := web.WriteCommand(live, editBooking, func(r *http.Request, tx *sql.Tx, edit actors.Edit[booking]) error {
 					return save(r, tx, edit.Apply)
 				}, answer)
@@ -75,8 +77,10 @@ func BenchmarkWriteEdit(b *testing.B) {
 
 var replaceBooking = views.DefineForm[booking]("replace_booking")
 
-func compareWrites(b *testing.B, plain, write http.Handler) {
-	compareTimes(b, timeRequests(b, plain, memoPost), timeRequests(b, write, memoPost))
+func compareWrites(b *testing.B, live *web.Live, plain, write http.Handler) {
+	page := live.Page(web.Show(func() templ.Component { return objectWith(addMemo.Form("/"), `<input name="body">`) }))
+	post := formPost("body=Help+is+on+its+way.&" + sealOf(b, body(get(b, page, "/", nil))))
+	compareTimes(b, timeRequests(b, plain, post), timeRequests(b, write, post))
 }
 
 func compareTimes(b *testing.B, plainTime, writeTime func() time.Duration) {
@@ -144,19 +148,24 @@ const memoCallers, memoRequests = 16, 10
 // timedPost is a request of a benchmark. Its body gets a new key.
 type timedPost struct {
 	contentType string
+	path        func(caller int) string
 	body        func(key string) string
 	status      int
 }
 
-var memoPost = timedPost{
-	"application/x-www-form-urlencoded", func(key string) string { return "body=Help+is+on+its+way.&_ls_key=" + key }, http.StatusSeeOther,
+func formPost(entries string) timedPost {
+	return timedPost{
+		"application/x-www-form-urlencoded", func(int) string { return "/" },
+		func(key string) string { return entries + "&_ls_key=" + key }, http.StatusSeeOther,
+	}
 }
 
+// jsonPost goes to the number of its caller.
 func jsonPost(body string) timedPost {
-	return timedPost{"application/json", func(string) string { return body }, http.StatusOK}
+	return timedPost{"application/json", func(caller int) string { return fmt.Sprint("/", caller) }, func(string) string { return body }, http.StatusOK}
 }
 
-// timeRequests serves a handler, and returns a function that sends one round of requests to it. The path is the number of the caller.
+// timeRequests serves a handler, and returns a function that sends one round of requests to it.
 func timeRequests(b *testing.B, h http.Handler, post timedPost) func() time.Duration {
 	server := httptest.NewServer(h)
 	b.Cleanup(server.Close)
@@ -170,7 +179,7 @@ func timeRequests(b *testing.B, h http.Handler, post timedPost) func() time.Dura
 			callers.Go(func() {
 				for range memoRequests {
 					key := rand.Text()
-					r, _ := http.NewRequest("POST", fmt.Sprint(server.URL, "/", caller), strings.NewReader(post.body(key)))
+					r, _ := http.NewRequest("POST", server.URL+post.path(caller), strings.NewReader(post.body(key)))
 					r.Header = http.Header{"Content-Type": {post.contentType}, "Origin": {server.URL}, "Idempotency-Key": {key}}
 					answer, err := client.Do(r)
 					if err != nil {
@@ -197,8 +206,9 @@ func BenchmarkWriteFloor(b *testing.B) {
 		for _, withResult := range []bool{false, true} {
 			b.Run(fmt.Sprintf("%s/result=%t", dialect, withResult), func(b *testing.B) {
 				db := openMemoDatabase(b, dialect, false)
-				plain, _ := db.comparedHandlers(db.process(b).live(b, memoKeyOld), 1)
-				compareWrites(b, plain, plainHandler(func(r *http.Request, in memoInput) error {
+				live := db.process(b).live(b, memoKeyOld)
+				plain, _ := db.comparedHandlers(live, 1)
+				compareWrites(b, live, plain, plainHandler(func(r *http.Request, in memoInput) error {
 					claim := "INSERT INTO lockstep_writes (id, digest, expires_at) VALUES ($1, 'digest', $2)"
 					finish := "UPDATE lockstep_writes SET result = '1' WHERE id = $1"
 					if !withResult {

@@ -51,6 +51,7 @@ func ExampleWrite() {
 		panic(err)
 	}
 	handler := web.Write(live, AddComment, insertComment, web.Answer{
+		Editable: []string{"body"}, // which no form shows in this example
 		NextFrom: web.Result(func(_ *http.Request, id int64) string { return fmt.Sprint("/comments/", id) }),
 	})
 

@@ -48,13 +48,13 @@ func TestO18_FormThatWaitsForALockIsNotBlamed(t *testing.T) {
 		return web.WriteCommand(live, changeMemo, func(r *http.Request, tx *sql.Tx, _ memoInput) error {
 			_, err := tx.ExecContext(r.Context(), change)
 			return err
-		}, web.Answer{Stay: true})
+		}, memoStays)
 	}
 	withPgx := func(live *web.Live) http.Handler {
 		return web.WriteCommand(live, changeMemo, func(r *http.Request, tx pgx.Tx, _ memoInput) error {
 			_, err := tx.Exec(r.Context(), change)
 			return err
-		}, web.Answer{Stay: true})
+		}, memoStays)
 	}
 	for name, c := range map[string]struct {
 		dialect      string

@@ -28,7 +28,7 @@ import (
 )
 
 var (
-	memoStays              = web.Answer{Stay: true}
+	memoStays              = web.Answer{Stay: true, Editable: []string{"body"}}
 	memoKeyOld, memoKeyNew = bytes.Repeat([]byte("o"), 32), bytes.Repeat([]byte("n"), 32)
 )
 

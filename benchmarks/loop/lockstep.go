@@ -38,6 +38,9 @@ func (a *auction) open(*actors.Turn[auction]) error {
 	return nil
 }
 
+// bidAnswer lists the fields of a bid, because the users post it without a form.
+var bidAnswer = web.Answer{Stay: true, Editable: []string{"lot", "cents", "bidder"}}
+
 func (a *auction) placeBid(_ *actors.Turn[auction], in bid) error {
 	l := &a.Lots[in.Lot]
 	l.Cents, l.Bidder, l.Bids = in.Cents, in.Bidder, l.Bids+1
@@ -50,7 +53,7 @@ func serveActor(ctx context.Context, listener net.Listener, mux *http.ServeMux) 
 	if err := openAuction.Ask(ctx, rt, ref); err != nil {
 		return err
 	}
-	mux.Handle("POST /bid", web.Action(live, placeBid, web.To(ref), web.Answer{Stay: true}))
+	mux.Handle("POST /bid", web.Action(live, placeBid, web.To(ref), bidAnswer))
 	return live.ServeListener(ctx, listener, mux)
 }
 
@@ -60,7 +63,7 @@ func serveLiveQuery(ctx context.Context, listener net.Listener, mux *http.ServeM
 		return err
 	}
 	_, live := mountLive(ctx, db, mux, lotRows, livePage(views.Object(lotRows.With(struct{}{})), rowTable))
-	mux.Handle("POST /bid", web.WriteCommand(live, bidForm, writeBid, web.Answer{Stay: true}))
+	mux.Handle("POST /bid", web.WriteCommand(live, bidForm, writeBid, bidAnswer))
 	return live.ServeListener(ctx, listener, mux)
 }
 

@@ -74,9 +74,13 @@ func (s *site) routes() http.Handler {
 	users.Post("/read", web.Action(live, MarkRead, theInbox, web.Answer{Stay: true}))
 	users.Get("/boards/{board}", live.Page(s.showBoard))
 	users.Post("/boards/{board}", web.Action(live, Create, theBoard, web.Answer{NextFor: ownPath, Again: showHome, Flash: "Board created."}))
-	users.Post("/boards/{board}/save", web.Action(live, Save, theBoard, stay("Card saved."), setEditor))
+	saved := stay("Card saved.")
+	saved.Editable = []string{"id"} // a program replaces a whole card with it
+	users.Post("/boards/{board}/save", web.Action(live, Save, theBoard, saved, setEditor))
 	users.Post("/boards/{board}/cards/{card}/save", web.Action(live, Edit, theBoard, stay("Card saved."), setCardAndEditor))
-	users.Post("/boards/{board}/move", web.Action(live, Move, theBoard, stay("Card moved.")))
+	moved := stay("Card moved.")
+	moved.Editable = []string{"id", "column", "position"} // assets/board.js sends them with an empty form
+	users.Post("/boards/{board}/move", web.Action(live, Move, theBoard, moved))
 	users.Post("/boards/{board}/delete", web.Action(live, Delete, theBoard, stay("Card deleted.")))
 	users.Get("/boards/{board}/pictures/{digest}", live.File(s.findPicture))
 	return r

@@ -66,7 +66,10 @@ func (d *desk) routes() http.Handler {
 	d.live.Mount(r) // after the sessions, because the connections of open pages need to know the agent, too
 	r.Handle("/desk.css", http.FileServerFS(files))
 	r.Get("/sign-in", d.live.Page(web.Show(signInPage)))
-	toResult := web.Answer{NextFrom: web.Result(func(_ *http.Request, next string) string { return next })}
+	toResult := web.Answer{
+		NextFrom: web.Result(func(_ *http.Request, next string) string { return next }),
+		Editable: []string{"name"}, // scripts such as curl sign in without the form
+	}
 	r.With(d.revokePreviousAgent).Post("/session", web.Handle(d.live, ChangeAgent, d.changeAgent, toResult))
 	r.Group(func(r chi.Router) {
 		r.Use(d.requireAgent)

@@ -168,6 +168,9 @@ var German = map[string]string{
 	"“{label}” cannot be changed in this form.":                                                     "„{label}“ kann in diesem Formular nicht geändert werden.",
 	"“{label}” cannot be changed with JSON. The application has to list it in web.Answer.Editable.": "„{label}“ kann nicht mit JSON geändert werden. Die Anwendung muss es in web.Answer.Editable aufführen.",
 
+	"This form is out of date, so nothing was saved. Please copy your entries and load its page again.": "Dieses Formular ist nicht mehr aktuell, " +
+		"daher wurde nichts gespeichert. Bitte kopieren Sie Ihre Eingaben und laden Sie die Seite neu.",
+
 	// The names of statuses, for web.Fail without a text.
 	"Bad Request":           "Ungültige Anfrage",
 	"Conflict":              "Konflikt",

@@ -6,6 +6,7 @@ import (
 	"context"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/wire"
 )
 
@@ -25,6 +26,8 @@ type Engine interface {
 	// Reveal makes sure that a rendered page shows an outcome without JavaScript. It reports whether the page has the form, and returns the
 	// wrong fields that the form has no element for.
 	Reveal(o *Outcome, page []byte) (revealed []byte, hasForm bool, absent []string)
+	// Offers returns what a browser can send from each form element of a rendered page. rendered has the forms that the render has added.
+	Offers(page []byte, rendered form.Page) []form.Offer
 	// PresenceQuery returns the live query that views.Presence shows. Its source needs the method
 	// People(context.Context, views.Place) ([]views.Person, error).
 	PresenceQuery() actors.AnyType

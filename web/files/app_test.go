@@ -147,7 +147,7 @@ func openApp(t *testing.T, adjust ...func(*web.Config)) *app {
 	if a.live, err = web.New(unconfirmed{a.rt.Runtime}, cfg); err != nil {
 		t.Fatal(err)
 	}
-	answer := web.Answer{Stay: true, Again: albumPage}
+	answer := web.Answer{Stay: true, Again: albumPage, Editable: []string{"title", "picture", "papers", "note", "rows"}}
 	add := web.Action(a.live, AddEntry, func(*http.Request) (actors.Ref[Album], error) { return Albums.Ref("1"), nil }, answer,
 		func(r *http.Request, _ *Entry) error {
 			r.FormValue("title") // must not consume the body
@@ -167,7 +167,8 @@ func openApp(t *testing.T, adjust ...func(*web.Config)) *app {
 		_ = r.ParseMultipartForm(100)
 		add(w, r)
 	})
-	r.Post("/plain", web.Handle(a.live, Plain, func(http.ResponseWriter, *http.Request, struct{ Title string }) (int, error) { return 0, nil }, answer))
+	r.Post("/plain", web.Handle(a.live, Plain, func(http.ResponseWriter, *http.Request, struct{ Title string }) (int, error) { return 0, nil },
+		web.Answer{Stay: true, Again: albumPage, Editable: []string{"Title"}}))
 	r.Post("/loose", web.Handle(a.live, Loose, func(http.ResponseWriter, *http.Request, Entry) (int, error) {
 		return 0, actors.Reject("no", "No.")
 	}, answer))

@@ -65,7 +65,7 @@ func Example() {
 	}
 	mine := Profiles.Ref("ann")
 	mux := http.NewServeMux()
-	mux.Handle("POST /photo", web.Action(live, SetPhoto, web.To(mine), web.Answer{Stay: true}))
+	mux.Handle("POST /photo", web.Action(live, SetPhoto, web.To(mine), web.Answer{Stay: true, Editable: []string{"photo"}}))
 	mux.Handle("GET /photo", live.File(func(r *http.Request) (actors.File, error) {
 		profile, err := mine.Snapshot(r.Context(), rt) // asks the rule of Profiles
 		return profile.Photo, err

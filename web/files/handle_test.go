@@ -29,7 +29,8 @@ func (g *gallery) add(_ http.ResponseWriter, r *http.Request, in Entry) error {
 func openGallery(t *testing.T) (*app, *gallery) {
 	a := openApp(t)
 	g := &gallery{store: a.store, pictures: map[string]actors.File{}}
-	a.Handler = a.live.Middleware(web.HandleCommand(a.live, Loose, g.add, web.Answer{Stay: true}))
+	answer := web.Answer{Stay: true, Editable: []string{"title", "picture", "papers", "note", "rows"}}
+	a.Handler = a.live.Middleware(web.HandleCommand(a.live, Loose, g.add, answer))
 	return a, g
 }
 

@@ -72,7 +72,7 @@ func TestA1_FunctionsOfHandlersDoNotInheritTheServersMark(t *testing.T) {
 		}
 		handle := func(_ http.ResponseWriter, r *http.Request, _ motto) error { return read(r) }
 		accept := func(http.ResponseWriter, *http.Request, motto) error { return nil }
-		stay := web.Answer{Stay: true}
+		stay := web.Answer{Stay: true, Editable: []string{"text"}}
 		app.mux.Handle("POST /write", web.WriteCommand(app.live, invite, send, stay))
 		app.mux.Handle("POST /handle", web.HandleCommand(app.live, invite, handle, stay))
 		app.mux.Handle("POST /fill", web.HandleCommand(app.live, invite, accept, stay, func(r *http.Request, _ *motto) error { return read(r) }))

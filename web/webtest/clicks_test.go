@@ -218,14 +218,18 @@ func TestS43_AcceptedFormShowsNoOldValuesIfItsPageCannotBeLoaded(t *testing.T) {
 	}
 }
 
-// movedSite is an orderSite whose POSTs are redirected to their own address with a query.
+// movedSite is an orderSite whose POSTs are redirected to their own address with a final slash.
 func movedSite(t *testing.T, status int) *webtest.Site {
 	site := orderSite(t)
 	routes := site.Handler()
 	site.SetHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodPost && r.URL.RawQuery == "" {
-			http.Redirect(w, r, r.URL.Path+"?moved", status)
+		path, hasMoved := strings.CutSuffix(r.URL.Path, "/") // the seal of a form is valid with and without the slash
+		if r.Method == http.MethodPost && !hasMoved {
+			http.Redirect(w, r, path+"/", status)
 			return
+		}
+		if r.Method == http.MethodPost {
+			r.URL.Path = path
 		}
 		routes.ServeHTTP(w, r)
 	}))

@@ -34,6 +34,7 @@ const (
 	rerenderAttr  = "data-ls-rerender"
 	formField     = "_ls_form"
 	keyField      = "_ls_key"
+	sealField     = "_ls_fields"
 	rerenderField = "ls:render"
 	stepAttr      = "data-ls-step"
 )
@@ -234,8 +235,8 @@ func clone(n *html.Node) *html.Node {
 	return c
 }
 
-// essence returns the HTML of a node without what may differ between two equal renderings: tokens and versions, the keys, alerts, errors
-// and conflicts of forms, and the content of elements that updates do not touch.
+// essence returns the HTML of a node without what may differ between two equal renderings: tokens and versions, the keys, seals, alerts,
+// errors and conflicts of forms, and the content of elements that updates do not touch.
 func essence(n *html.Node) string {
 	c := clone(n)
 	reduce(c)
@@ -250,7 +251,7 @@ func reduce(n *html.Node) {
 		next := child.NextSibling
 		switch {
 		case child.Type != html.ElementNode:
-		case has(child, outcomeAttr), isConflict(child), child.DataAtom == atom.Input && attr(child, "name") == keyField:
+		case has(child, outcomeAttr), isConflict(child), child.DataAtom == atom.Input && slices.Contains([]string{keyField, sealField}, attr(child, "name")):
 			n.RemoveChild(child)
 		case has(child, keepAttr):
 			replace(child, &html.Node{Type: html.ElementNode, Data: child.Data, DataAtom: child.DataAtom})

@@ -38,7 +38,7 @@ func dialogSite(t *testing.T, bodyAttributes string) (*web.Live, http.Handler) {
 	r := chi.NewRouter()
 	live.Mount(r)
 	r.Get("/*", live.Page(show))
-	r.Post("/open", web.Action(live, addRemark, web.To(cases), web.Answer{Next: "/edit"}))
+	r.Post("/open", web.Action(live, addRemark, web.To(cases), web.Answer{Next: "/edit", Editable: []string{"text"}}))
 	r.Post("/next", web.Action(live, addRemark, web.To(cases), web.Answer{Next: "/?q=a", Flash: "Saved."}))
 	r.Post("/stay", web.Action(live, addRemark, web.To(cases), web.Answer{Stay: true, Flash: "Saved."}))
 	return live, r

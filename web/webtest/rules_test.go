@@ -135,7 +135,7 @@ func (app *tenants) routes(live *web.Live) http.Handler {
 		return nil
 	}
 	countInvitation := func(http.ResponseWriter, *http.Request, motto) (int32, error) { return app.invited.Add(1), nil }
-	stay := web.Answer{Stay: true}
+	stay := web.Answer{Stay: true, Editable: []string{"text"}}
 
 	mux := http.NewServeMux()
 	app.mux = mux
@@ -150,11 +150,12 @@ func (app *tenants) routes(live *web.Live) http.Handler {
 	mux.Handle("GET /here/{team}", page(room.Viewers.At))
 	mux.Handle("GET /invite", page(func(string) templ.Component { return templ.Join(views.Flash(), invite.Form("/counted")) }))
 	mux.Handle("POST /teams/{team}/motto", web.Action(live, setMotto, web.ByPath(teams, "team"), stay))
-	mux.Handle("POST /teams/{team}/clear", web.Action(live, clearMotto, web.ByPath(teams, "team"), stay))
+	mux.Handle("POST /teams/{team}/clear", web.Action(live, clearMotto, web.ByPath(teams, "team"), web.Answer{Stay: true}))
 	mux.Handle("POST /teams/{team}/misspelled", web.Action(live, setMotto, web.ByPath(teams, "taem"), stay))
 	mux.Handle("POST /teams/{team}/invite", web.WriteCommand(live, invite, sendInvitation, stay))
 	mux.Handle("POST /teams/{team}/other", web.WriteCommand(live, otherInvite, sendInvitation, stay))
 	mux.Handle("POST /counted", web.Handle(live, invite, countInvitation, web.Answer{
+		Editable:  []string{"text"},
 		NextFrom:  web.Result(func(_ *http.Request, n int32) string { return fmt.Sprint("/invite?n=", n) }),
 		FlashFrom: web.Result(func(_ *http.Request, n int32) string { return fmt.Sprint("Invitation ", n) }),
 	}))
@@ -459,7 +460,7 @@ func TestRuleThatReadsItsActorForTheVisitorDeniesAndLogsTheFix(t *testing.T) {
 
 func TestByPathDecodesIDsWithEachRouter(t *testing.T) {
 	withTenants(t, actors.InsecureAllowAll(), func(t *testing.T, app *tenants) {
-		action := web.Action(app.live, setMotto, web.ByPath(teams, "team"), web.Answer{Stay: true})
+		action := web.Action(app.live, setMotto, web.ByPath(teams, "team"), web.Answer{Stay: true, Editable: []string{"text"}})
 		mux, router := http.NewServeMux(), chi.NewRouter()
 		mux.Handle("POST /teams/{team}/motto", action)
 		router.Post("/teams/{team}/motto", action)

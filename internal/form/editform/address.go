@@ -154,18 +154,10 @@ func endsOf(u *url.URL) []address {
 // arrival has the marks of all actions and addresses that can have led to a request.
 type arrival struct{ actions, addresses map[form.Mark]bool }
 
-// arrivalAt returns the arrival of a request with one of some ids. A proxy can have stripped a part of basePath.
+// arrivalAt returns the arrival of a request with one of some ids.
 func (f Form) arrivalAt(u *url.URL, basePath string, ids ...string) arrival {
 	found := arrival{map[form.Mark]bool{}, map[form.Mark]bool{}}
-	if hasDots(u) {
-		return found
-	}
-	all, query, prefix := endsOf(u), u.Query().Encode(), segmentsOf(basePath)
-	for n := range len(prefix) + 1 {
-		whole := path.Join("/", path.Join(prefix[:n]...), u.Path)
-		all = append(all, address{whole, query}, address{whole, anyQuery})
-	}
-	for _, a := range all {
+	for _, a := range addressesTo(u, basePath) {
 		for _, id := range ids {
 			found.actions[a.mark(id)] = true
 			for _, key := range f.Keys {

@@ -135,9 +135,9 @@ func observe(t *testing.T, level slog.Level) *observed {
 	}
 	r := chi.NewRouter()
 	parcelOf := func(*http.Request) (actors.Ref[parcel], error) { return parcels.Ref(canary + "-parcel"), nil }
-	r.Post("/place/{id}", web.Action(live, place, parcelOf, web.Answer{Next: "/"}))
-	r.Post("/refuse", web.Action(live, refuse, parcelOf, web.Answer{Next: "/"}))
-	r.Post("/stumble", web.Action(live, stumble, parcelOf, web.Answer{Next: "/"}))
+	r.Post("/place/{id}", web.Action(live, place, parcelOf, web.Answer{Next: "/", Editable: []string{"note"}}))
+	r.Post("/refuse", web.Action(live, refuse, parcelOf, web.Answer{Next: "/", Editable: []string{"note"}}))
+	r.Post("/stumble", web.Action(live, stumble, parcelOf, web.Answer{Next: "/", Editable: []string{"note"}}))
 	w.h = r
 	return w
 }

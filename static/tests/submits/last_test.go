@@ -49,8 +49,9 @@ func openTeaSiteWith(t *testing.T, p fixture.Window, attributes, around string, 
 	r := chi.NewRouter()
 	r.Use(s.Live.Middleware)
 	r.Get("/teas", s.Live.Page(page))
+	answer.Editable = []string{"text"} // a script adds the text of an editor
 	r.Post("/teas", web.Action(s.Live, fixture.AddNote, web.To(fixture.Desks.Ref("a")), answer))
-	answer.Again = page
+	answer.Again, answer.Editable = page, nil
 	r.Post("/orders", web.Action(s.Live, fixture.SaveOrder, web.To(fixture.Desks.Ref("a")), answer))
 	s.routes = r
 	s.hold(func(*http.Request) bool { return false })

@@ -177,13 +177,15 @@ func serveKanban(t *testing.T, p fixture.Window) string {
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	mux.HandleFunc("/favicon.ico", func(http.ResponseWriter, *http.Request) {})
 	mux.Handle("GET /board/{id}", live.Page(kanbanPage))
-	mux.Handle("POST /edit/{id}", web.Action(live, editKanban, board, web.Answer{Stay: true, Again: func(r *http.Request) (templ.Component, error) {
+	editable := []string{"do", "card", "title", "column", "refuse", "nonce"} // which scripts and programs send
+	again := func(r *http.Request) (templ.Component, error) {
 		r.SetPathValue("id", strings.TrimSuffix(r.PathValue("id"), "-inner"))
 		return kanbanPage(r)
-	}}))
+	}
+	mux.Handle("POST /edit/{id}", web.Action(live, editKanban, board, web.Answer{Stay: true, Again: again, Editable: editable}))
 	mux.Handle("POST /outside/{id}", web.Handle(live, outsideForm, func(_ http.ResponseWriter, r *http.Request, in kanbanEdit) (int, error) {
 		return editKanban.Ask(r.Context(), rt, kanbans.Ref(r.PathValue("id")), in)
-	}, web.Answer{Stay: true}))
+	}, web.Answer{Stay: true, Editable: editable}))
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- live.Run(ctx) }()

@@ -83,7 +83,8 @@ func (r *resource) ListCall() listCall {
 	}
 	c.Parameters = "f " + c.View + ", isNew bool" + textIf(!r.HasPage, ", editID string") + textIf(r.HasHistory, ", deletion string")
 	c.Arguments = "f, isNew" + textIf(!r.HasPage, ", editID") + textIf(r.HasHistory, ", deletion")
-	c.OfRequest += `, query.Has("new")` + textIf(!r.HasPage, `, query.Get("edit")`) + textIf(r.HasHistory, ", query.Get(ui.DeletedParameter)")
+	c.OfRequest += `, query.Has("new") || site.IsProgram(r)` + textIf(!r.HasPage, `, query.Get("edit")`) +
+		textIf(r.HasHistory, ", query.Get(ui.DeletedParameter)")
 	return c
 }
 

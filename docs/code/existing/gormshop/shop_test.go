@@ -76,7 +76,7 @@ func (s *shop) deploy(name, migration string) *runtime.Runtime {
 
 // post sends the form Buy to another function, and returns the status.
 func (s *shop) post(path string, write func(*http.Request, *gorm.DB, Purchase) error) int {
-	s.mux.Handle("POST "+path, web.WriteCommand(s.live, Buy, writing(write), web.Answer{Next: "/products/mug"}))
+	s.mux.Handle("POST "+path, web.WriteCommand(s.live, Buy, writing(write), web.Answer{Next: "/products/mug", Editable: []string{"quantity"}}))
 	return sitetest.Post(s.t, s.Visitor(), s.URL(path), url.Values{"quantity": {"1"}})
 }
 

@@ -213,7 +213,7 @@ func TestHookOfThePoolServesWritesAndIsReportedForLiveQueries(t *testing.T) {
 	a.mux.Handle("POST /relying", web.WriteCommand(a.live, AddNote, func(r *http.Request, tx pgx.Tx, in Note) error {
 		_, err := tx.Exec(r.Context(), "INSERT INTO notes (body) VALUES ($1)", in.Body)
 		return err
-	}, web.Answer{Next: "/none"}))
+	}, web.Answer{Next: "/none", Editable: []string{"body"}}))
 
 	sitetest.Post(t, a.member(7), a.URL("/relying"), url.Values{"body": {"hello"}})
 	var body string

@@ -77,9 +77,15 @@ func run(ctx context.Context, folder string) error {
 	}
 	theDesk := func(*http.Request) (actors.Ref[desk], error) { return desks.Ref("1"), nil }
 	mux := http.NewServeMux()
-	mux.Handle("GET /", live.Page(func(*http.Request) (templ.Component, error) { return noteForm.Form("/write"), nil }))
-	mux.Handle("POST /action", web.Action(live, addNote, theDesk, web.Answer{Stay: true}))
-	mux.Handle("POST /write", web.Write(live, noteForm, insertNote, web.Answer{Stay: true}))
+	page := func(*http.Request) (templ.Component, error) {
+		const fields = `<input name="text"><input type="file" name="file"><button formaction="/action">Send</button>`
+		return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+			return noteForm.Form("/write").Render(templ.WithChildren(ctx, templ.Raw(fields)), w)
+		}), nil
+	}
+	mux.Handle("GET /", live.Page(page))
+	mux.Handle("POST /action", web.Action(live, addNote, theDesk, web.Answer{Stay: true, Again: page}))
+	mux.Handle("POST /write", web.Write(live, noteForm, insertNote, web.Answer{Stay: true, Again: page}))
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return err

@@ -76,6 +76,6 @@ func Routes(live *web.Live, modules fs.FS) http.Handler {
 	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServerFS(modules)))
 	r.Handle("/files/*", http.StripPrefix("/files/", http.FileServerFS(files)))
 	r.Get("/", live.Page(show))
-	r.Post("/move", web.Action(live, Move, web.To(Main), web.Answer{Stay: true}))
+	r.Post("/move", web.Action(live, Move, web.To(Main), web.Answer{Stay: true, Editable: []string{"row", "list", "position"}}))
 	return r
 }

@@ -3,6 +3,7 @@ package site
 import (
 	"errors"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -52,7 +53,8 @@ func TestUserSeesTheirSessionsAndEndsOne(t *testing.T) {
 	sitetest.Want(t, "the first", page.Text("#sessions li:first-child .badge"), "This browser")
 
 	form := page.Form("#sessions li form")
-	s.Post(ben, "/account/sessions/end", `{"session": "`+form.Values().Get("session")+`"}`)
+	s.signedInWith("ben", "curl") // so that his page has the form too
+	ben.Get("/account").Submit("#sessions li form", url.Values{"session": {form.Values().Get("session")}})
 	sitetest.Want(t, "after another user's attempt", thief.Load("/account").URL(), "/account")
 
 	form.Submit()

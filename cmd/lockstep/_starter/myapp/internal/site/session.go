@@ -83,13 +83,19 @@ func AnyUser[In any](r *http.Request, _ In) error {
 	return actors.AllowIf(IsSignedIn(r.Context()))
 }
 
+// IsProgram reports whether a request sends JSON. Such a request can set only the fields that the page of web.Answer.Again shows, so a list
+// opens its dialog for a new row.
+func IsProgram(r *http.Request) bool {
+	return strings.HasPrefix(r.Header.Get("Content-Type"), "application/json")
+}
+
 // requireUser refuses all requests of visitors who have not signed in. It sends them to the sign-in page, and from there back.
 func requireUser(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case IsSignedIn(r.Context()):
 			next.ServeHTTP(w, r)
-		case strings.HasPrefix(r.Header.Get("Content-Type"), "application/json"):
+		case IsProgram(r):
 			// A program would follow a redirect, and take the status of the sign-in page for success.
 			http.Error(w, "Please sign in.", http.StatusForbidden)
 		default:
