@@ -19,10 +19,9 @@ const headerPage = "Lockstep-Page"
 
 // Answer configures what a visitor sees after a submit. One of Stay, Next, NextFor and NextFrom must be set.
 type Answer struct {
-	// Next is the address of the page that follows an accepted submit. If that page is already open, the library's script stays on
-	// it, as with Stay. It can request the page to reset the form, and shows nothing else of that answer. So a value that a page shows
-	// only once needs another address, or FlashFrom. An address on another site needs its scheme: one like //other.example is refused
-	// and logged.
+	// Next is the address of the page that follows an accepted submit. That page is always fetched and shown, even if it is the open
+	// one, which then keeps the entries of its other forms. An address on another site needs its scheme: one like //other.example is
+	// refused and logged.
 	Next string
 	// NextFor returns the address if it depends on the request. It also gets the result of the handler, or nil if the
 	// handler has not finished yet. Next is used if NextFor returns "" or a refused address.
@@ -32,7 +31,8 @@ type Answer struct {
 	// It is called only for a visitor whom the fill functions and the form's rule allow.
 	// [PageURL] returns the address of that page. Nil: a visitor without JavaScript sees an error page.
 	Again PageFunc
-	// Stay keeps the page that has the form, unless Next or NextFor names another one. A browser without JavaScript is sent back to it.
+	// Stay keeps the page that has the form, unless Next or NextFor gives an address. Only updates change that page.
+	// A browser without JavaScript is sent back to it.
 	Stay bool
 
 	// Flash is a message that views.Flash shows once after an accepted submit, also on the next page. Config.Translate translates it.
@@ -89,7 +89,7 @@ func (p *post) goOn(status int, result any) {
 		Next     string            `json:"next"`
 		Repeated bool              `json:"repeated,omitzero"` // other submits may have undone its effect since (S44)
 	}{Bases: p.bases, Next: next, Repeated: sender == pageScript && p.effect == repeated}
-	if sender == pageScript && flash != "" && p.stays(next) {
+	if sender == pageScript && flash != "" && next == "" {
 		answer.Flash = p.live.say(p.r, flash)
 		writeJSON(p.w, status, answer)
 		return
@@ -132,16 +132,6 @@ func (p *post) flash(status int, result any) string {
 		return strings.TrimSpace(textRepeated + " " + message)
 	}
 	return message
-}
-
-// stays reports whether the library's script keeps its page if it gets an address.
-func (p *post) stays(next string) bool {
-	page, err := url.Parse(p.r.Header.Get(headerPage))
-	if err != nil {
-		return next == ""
-	}
-	to, err := page.Parse(next)
-	return err == nil && (to.Host == "" || to.Host == p.r.Host) && to.Path == page.Path && to.RawQuery == page.RawQuery
 }
 
 // pageOfForm returns the address of the page that had the form. The library's script names it. Otherwise the form's key has

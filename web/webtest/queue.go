@@ -15,6 +15,8 @@ import (
 // static/src/submits do.
 
 const (
+	tryHeader = "Lockstep-Try" // web/handle.go describes its values
+
 	retries    = 3 // of a request without an answer
 	asks       = 5 // further requests for the result of a stored message
 	allTries   = 30 * time.Second
@@ -126,7 +128,9 @@ func (s *submit) equals(other *submit) bool {
 }
 
 // waitsForQueue reports whether a submit that is not known is sent again with the others of its queue.
-func (s *submit) waitsForQueue() bool { return !s.isUnsettled && s.passed != passedByAnswer }
+func (s *submit) waitsForQueue() bool {
+	return !s.isUnsettled && !s.needsUser && s.passed != passedByAnswer
+}
 
 // sendAgain sends a submit in the place of one that is not known, and with it the others of its queue, unless the visitor has gone on
 // without them.
@@ -265,7 +269,12 @@ func (a *attempt) exchange() (stored reply, isRepeat bool) {
 	p := a.page
 	end := time.Now().Add(allTries)
 	for try := 0; ; try++ {
+		a.header.Set(tryHeader, rand.Text())
+		if a.isPosted {
+			a.header.Set(tryHeader, "repeat")
+		}
 		r, err := a.post()
+		a.isPosted = err != nil || r.Header.Get(tryHeader) != "unused"
 		if stored.Response == nil {
 			isRepeat = r.document().Repeated
 		}
@@ -320,6 +329,7 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 	defer p.mu.Unlock()
 	a.status = a.statusOf(r, d)
 	a.isUnreached = r.Response == nil
+	a.needsUser = d.Error != nil && d.Error.Code == "not_known"
 	a.mayBeStored = a.mayBeStored || a.status == notKnown && r.Response != nil
 	for _, other := range p.unknown {
 		if a.status != notKnown && !other.isUnsettled && other.sharesQueue(a.submit) {

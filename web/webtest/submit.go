@@ -55,6 +55,8 @@ type submit struct {
 
 	mayBeStored  bool // a request with its key got no answer
 	isUnreached  bool // its last attempt got no answer at all
+	isPosted     bool // it was sent, and the visitor has not asked for it since, so web.Handle must not run
+	needsUser    bool // the server has declined to repeat it, so it is sent again only if the visitor chooses it
 	isCorrection bool // that request had other entries
 	isUnsettled  bool // it is a correction with wrong fields, so it is still not known whether those entries are stored
 	passed       passing

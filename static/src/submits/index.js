@@ -2,6 +2,7 @@
 // page that follows them.
 
 import { watchChoices } from "./withdrawn_options.js";
+import { watchFragment } from "./leaving.js";
 import { watchMissed } from "./missed.js";
 import { watchNeighbours } from "./neighbours.js";
 import { watchOrder } from "./order.js";
@@ -15,5 +16,6 @@ export function startSubmits() {
 	watchForms();
 	watchNeighbours();
 	watchMissed();
+	watchFragment();
 	watchChoices();
 }

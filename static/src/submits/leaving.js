@@ -3,8 +3,31 @@
 
 import { announce } from "../page/events.js";
 import { fetchWaitingFlash } from "../page/flash_cookie.js";
+import { withStorage } from "./missed.js";
 
+const FRAGMENT = "lockstep:fragment"; // in the tab's storage: the address of the next page that is being reloaded
 const PATIENCE = 10000; // ms after which a page that is still there probably stays
+
+/** Makes the browser load a page. For a fragment of the open page, it would only scroll. @param {URL} url */
+function loadPage(url) {
+	const onlyScrolls = url.href.includes("#") && url.href.split("#")[0] === location.href.split("#")[0];
+	location.assign(url);
+	if (!onlyScrolls) return;
+	withStorage((storage) => storage.setItem(FRAGMENT, url.href));
+	location.reload();
+}
+
+/** Goes to the fragment of a next page that a reload has brought. The browser restores the old position instead. Called once. */
+export function watchFragment() {
+	withStorage((storage) => {
+		const isDue = storage.getItem(FRAGMENT) === location.href;
+		storage.removeItem(FRAGMENT);
+		if (isDue)
+			addEventListener("pageshow", () => setTimeout(() => location.hash && location.replace(location.href)), {
+				once: true,
+			});
+	});
+}
 
 /** One attempt to leave the page. */
 export class Departure {
@@ -32,10 +55,7 @@ export class Departure {
 		});
 		if (!announce(document, "navigate", { url: url.href }, { cancelable: true })) {
 			if (!isVisit) this.#stay(true);
-		} else if (url.hash && url.href.split("#")[0] === location.href.split("#")[0]) {
-			location.assign(url);
-			this.#stay(true);
-		} else this.load(() => location.assign(url));
+		} else this.load(() => loadPage(url));
 	}
 
 	/** @param {() => void} start makes the browser load another page */

@@ -43,6 +43,7 @@
  * @property {"nothing" | "edit" | "submit"} since what the user has done with its form since
  * @property {boolean} [leadsAway] it is accepted, and closes its dialog or names another page, also if the user has chosen a third
  * @property {boolean} mayLeave false if it was sent again without later entries, which the next page would discard
+ * @property {boolean} [needsUser] the server has declined to repeat it, so it is sent again only if the user chooses it
  * @property {boolean} [isUnreached] it is automatic, and its last try has not reached the server, as far as the client knows
  */
 
@@ -68,7 +69,7 @@
  *     | {type: "reserve", place: number}
  *     | {type: "update" | "amend", id: number, content: string}
  *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart" | "emptied" | "withdrawn" | "expired", id: number}
- *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean, leadsAway?: boolean}
+ *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean, leadsAway?: boolean, needsUser?: boolean}
  *     | {type: "stay", isCertain: boolean}} Event
  * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
  * request got no answer. depart: the entries are kept, so a redirect can follow. stay: the other page has not come.
@@ -175,6 +176,7 @@ class Step {
 				return;
 			case "reply":
 				submit.leadsAway = event.leadsAway;
+				submit.needsUser = event.needsUser;
 				return this.#reply(submit, event.reply, !!event.isRepeat);
 			case "shown":
 				if (submit.state === "accepted" && submit.doubt !== "none") submit.state = "unsettled";
@@ -221,7 +223,7 @@ class Step {
 			return;
 		}
 		// A click that counts does not pass the earlier clicks that are not known.
-		if (earlier?.state === "unknown") this.#resend([earlier]);
+		if (earlier?.state === "unknown" && !earlier.needsUser) this.#resend([earlier]);
 		this.#resend(this.submits.filter((other) => isDueBefore(other, click)));
 		this.commands.push({ type: "take", id });
 		/** @type {Progress} */
@@ -260,7 +262,9 @@ class Step {
 				? other.place === submit.place && other.action !== "" && other.action === submit.action
 				: sharesQueue(other, submit);
 		const isIncluded = (/** @type {Submit} */ other) =>
-			other.state === "unknown" && idle.some((submit) => goesWith(other, submit) || isDueBefore(other, submit));
+			other.state === "unknown" &&
+			!other.needsUser &&
+			idle.some((submit) => goesWith(other, submit) || isDueBefore(other, submit));
 		for (const submit of this.submits.filter((other) => idle.includes(other) || isIncluded(other))) {
 			if (submit.passed !== "no") submit.passed = submit.doubt === "none" ? "no" : "by request";
 			if (this.exit?.id === submit.id) this.#cancelExit();

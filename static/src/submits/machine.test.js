@@ -385,6 +385,21 @@ for (const [name, site] of Object.entries(SITES)) {
 	});
 }
 
+test("a submit that the server has declined to repeat is sent again only if the user chooses it", () => {
+	const click = (id, place, counts) => {
+		const facts = { place, object: null, content: `${place}`, action: "add", key: `key ${id}`, doubt: "none" };
+		return { type: "click", id, counts, click: { ...facts, needsUpload: false } };
+	};
+	const declined = [click(1, 1), click(2, 2), { type: "reply", id: 1, reply: "unclear", needsUser: true }];
+	const state = declined.reduce((before, event) => step(before, event).state, START);
+	const begunBy = (event) => step(state, event).commands.flatMap(({ type, id }) => (type === "begin" ? id : []));
+	assert.deepEqual(begunBy({ type: "resend", ids: [1] }), [1, 2]);
+	assert.deepEqual(begunBy(click(3, 1)), [1, 2]);
+	assert.deepEqual(begunBy({ type: "resend", ids: [2] }), [2]);
+	assert.deepEqual(begunBy(click(3, 2)), [2]);
+	assert.deepEqual(begunBy(click(3, 1, true)), [3]);
+});
+
 test("a dialog with an address sends no submit after one that leads away, unless that may have been posted", () => {
 	const click = (id, more) => {
 		const facts = { place: 1, object: null, content: `text ${id}`, action: "add", key: `key ${id}`, doubt: "none" };

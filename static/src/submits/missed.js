@@ -106,7 +106,7 @@ function showStored() {
 }
 
 /** @param {(storage: Storage) => void} use is not called if the browser denies the storage */
-function withStorage(use) {
+export function withStorage(use) {
 	try {
 		use(sessionStorage);
 	} catch {}

@@ -1,7 +1,7 @@
 // Follows the submits that htmx and Turbo send, through the events of each library. ordinary.js says what they get.
 
 import { showAfterLoad } from "./missed.js";
-import { beginSubmit, isAccepted, noteClick, noteSubmitEvent } from "./ordinary.js";
+import { beginSubmit, isAccepted, noteSubmitEvent } from "./ordinary.js";
 import { refreshBusy } from "./submit.js";
 
 /** @typedef {import("./ordinary.js").OrdinarySubmit} OrdinarySubmit */
@@ -22,6 +22,9 @@ function awaitedAfter(header) {
 	return header("HX-Location") ? SWAPPED : [];
 }
 
+/** @param {{headers: object}} request @returns {import("./ordinary.js").Request["setHeader"]} */
+const headerSetter = (request) => (name, value) => Object.assign(request.headers, { [name]: value });
+
 /** Turbo has no queue: like a browser, it cancels the open request. @param {SubmitEvent} event */
 function onSubmit(event) {
 	if ("htmx" in window) noteSubmitEvent(event);
@@ -31,8 +34,8 @@ function onSubmit(event) {
 function onHtmx2Request({ detail }) {
 	const { xhr, requestConfig } = detail;
 	if (!requestConfig) return; // an extension of htmx 4 imitates the event
-	const { elt, verb, path, formData, triggeringEvent } = requestConfig;
-	const submit = beginSubmit({ source: elt, method: verb, address: path, data: formData, trigger: triggeringEvent });
+	const { elt: source, verb: method, path: address, formData: data, triggeringEvent: trigger } = requestConfig;
+	const submit = beginSubmit({ source, method, address, data, trigger, setHeader: xhr.setRequestHeader.bind(xhr) });
 	if (!submit) return;
 	const onEnd = () => {
 		const { status, response: text, responseURL } = xhr;
@@ -51,7 +54,8 @@ function onHtmx4Request({ detail: { ctx }, defaultPrevented }) {
 	if (defaultPrevented || !ctx?.request) return;
 	const { method, action: address, body: data } = ctx.request;
 	const { sourceElement: source, sourceEvent: trigger } = ctx;
-	submits.set(ctx, beginSubmit({ source, method, address, data, trigger, hasEarlierEntries: true }));
+	const setHeader = headerSetter(ctx.request);
+	submits.set(ctx, beginSubmit({ source, method, address, data, trigger, setHeader, hasEarlierEntries: true }));
 }
 
 /** @param {any} event htmx:finally:request */
@@ -71,7 +75,8 @@ function onHtmx4End({ detail: { ctx } }) {
 /** @param {any} event turbo:submit-start */
 function onTurboRequest({ detail: { formSubmission } }) {
 	const { formElement: source, method, action: address, body: data } = formSubmission;
-	submits.set(formSubmission, beginSubmit({ source, method, address, data }));
+	const setHeader = headerSetter(formSubmission.fetchRequest);
+	submits.set(formSubmission, beginSubmit({ source, method, address, data, setHeader }));
 }
 
 /** @param {any} event turbo:submit-end, which has no success if the request was cancelled */
@@ -122,7 +127,6 @@ function turboSwap(response, signal) {
 
 /** Called once. The listeners are on window, so they run after the application's, which can change or prevent a request. */
 export function watchNeighbours() {
-	addEventListener("click", noteClick, true);
 	addEventListener("submit", onSubmit, true);
 	addEventListener("htmx:beforeSend", onHtmx2Request);
 	addEventListener("htmx:before:request", onHtmx4Request);

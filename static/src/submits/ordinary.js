@@ -21,6 +21,7 @@ import { aboutOf, recordOf, watchedOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { countsEachClick } from "./buttons.js";
 import { noteRefusal } from "./missed.js";
+import { TRY } from "./post.js";
 import { QueuedSubmits } from "./queued.js";
 import { dropFromData, isInField, isRenderedEmpty, takeTexts } from "../forms/texts.js";
 import { noteProgress, untilDone } from "./preceding_requests.js";
@@ -31,6 +32,7 @@ import { noteProgress, untilDone } from "./preceding_requests.js";
  * @property {string} method
  * @property {string} address
  * @property {unknown} data its fields, which the library has yet to encode
+ * @property {(name: string, value: string) => void} setHeader
  * @property {Event} [trigger] can be older than the request, because htmx queues requests
  * @property {boolean} [hasEarlierEntries] the data is from the time of the trigger
  */
@@ -54,9 +56,6 @@ const ownSubmits = new WeakMap();
 const lastRequests = new WeakMap();
 /** @type {Set<OrdinarySubmit>} the requests that have no answer, and those for rows that the page does not show yet */
 const open = new Set();
-/** @type {string | undefined} the id of the form whose button has just got the second click of a double click */
-let doubleClicked;
-let firstClickAt = 0; // the time of its first click, which need not have caused a request
 
 /** @param {number} status */
 export const isAccepted = (status) => status > 0 && status < 400;
@@ -85,14 +84,6 @@ export async function untilShapedByLibrary(form) {
 /** Returns the tag of the user for whom a key was made, or "". @param {string} key */
 const userOf = (key) => key.split(".")[1] ?? "";
 
-/** @param {MouseEvent} event */
-export function noteClick({ target, detail, timeStamp }) {
-	if (detail < 2) firstClickAt = timeStamp;
-	const form =
-		detail > 1 && /** @type {HTMLButtonElement | null} */ (dom(target).closest?.("button,input[type=submit]"))?.form;
-	doubleClicked = form ? idOf(form) : undefined;
-}
-
 /** @param {SubmitEvent} event */
 export function noteSubmitEvent(event) {
 	lastRequests.get(/** @type {Element} */ (event.target))?.queue(event);
@@ -113,7 +104,6 @@ export class OrdinarySubmit {
 	 * It stays open if the library cancels its request.
 	 */
 	#state = "open";
-	#startedAt = performance.now();
 	#endedAt = 0;
 	#content;
 	/** @type {OrdinarySubmit | undefined} the form's next submit */
@@ -131,7 +121,7 @@ export class OrdinarySubmit {
 	hasSucceeded = false;
 
 	/** @param {HTMLFormElement} form @param {FormData | URLSearchParams} data @param {Request} request */
-	constructor(form, data, { address, trigger, hasEarlierEntries }) {
+	constructor(form, data, { address, setHeader, trigger, hasEarlierEntries }) {
 		this.form = form;
 		this.id = idOf(form);
 		this.from = addressNow();
@@ -161,6 +151,7 @@ export class OrdinarySubmit {
 		this.key = isSameUser && this.#repeats(last, trigger) ? last.key : newKey;
 		// The application can have left the key out, or replaced it.
 		if (data.has("_ls_form") && data.get("_ls_key") === (rendered ?? null)) data.set("_ls_key", this.key);
+		if (this.url.origin === location.origin) setHeader(TRY, randomPart());
 		lastRequests.set(form, this);
 		open.add(this);
 		this.#queued = previous ? previous.#queued : new QueuedSubmits();
@@ -171,7 +162,6 @@ export class OrdinarySubmit {
 			setSubmitted(form, true);
 		}
 		if (last) last.#next = this;
-		doubleClicked = undefined;
 
 		clearAlerts(this);
 		showErrors(form, new Map());
@@ -203,12 +193,12 @@ export class OrdinarySubmit {
 		if (countsEachClick(this.form)) return false;
 		const isWaiting = last.#state === "open" || (last.#state === "leaving" && last.form === this.form);
 		const wasOpen = isWaiting || (!!trigger && trigger.timeStamp < last.#endedAt);
-		return (doubleClicked === this.id && last.#startedAt >= firstClickAt) || (wasOpen && isEqual);
+		return wasOpen && isEqual;
 	}
 
 	/** Takes note of the form's next submit, if this one makes it wait. @param {SubmitEvent} event */
 	queue(event) {
-		if (this.#state === "open" && doubleClicked !== this.id) this.#queued.add(this.form, event);
+		if (this.#state === "open") this.#queued.add(this.form, event);
 	}
 
 	/**

@@ -1,11 +1,14 @@
 // Sends one submit, and repeats the request with its key if that can help.
 
 import { backoff } from "../connection/backoff.js";
-import { encode, headersOf } from "../forms/request.js";
+import { encode, headersOf, randomPart } from "../forms/request.js";
 import { nameTab } from "../page/flash_cookie.js";
 import { readAnswer, redirected, unanswered } from "./answer.js";
 import { isDownload, readFile } from "./download.js";
 import { findSignIn, leavesOrigin, postByBrowser } from "./redirect.js";
+
+/** The header that lets web.Handle run its function once for each act of the user. web/handle.go describes its values. */
+export const TRY = "Lockstep-Try";
 
 const RETRIES = 3;
 const ASKS = 5; // further requests for the result of a stored submit
@@ -22,6 +25,7 @@ const KEPT_ALIVE = 60000; // bytes of a body that browsers still send after the 
  * @property {URL} url
  * @property {string} from the address of the page
  * @property {FormData} data with the key
+ * @property {boolean} isAsked the user has asked for it since its last request
  * @property {boolean} isMultipart
  * @property {number} bytes of its files
  * @property {boolean} [outlastsPage] its first request goes on if the page is closed, unless it is too large for that
@@ -33,7 +37,7 @@ const KEPT_ALIVE = 60000; // bytes of a body that browsers still send after the 
  *     result is yet to come
  * @returns {Promise<Answer>}
  */
-export async function post({ url, from, data, isMultipart, bytes, outlastsPage }, notify) {
+export async function post({ url, from, data, isAsked, isMultipart, bytes, outlastsPage }, notify) {
 	const limit = AbortSignal.timeout(PATIENCE + Math.ceil(bytes / (isMultipart ? SENDING : COPYING)));
 	const request = new AbortController();
 	const abort = () => request.abort();
@@ -45,7 +49,10 @@ export async function post({ url, from, data, isMultipart, bytes, outlastsPage }
 	let stored;
 	/** @type {RequestRedirect} "manual" after a network error, which can have been a redirect to another origin */
 	let redirect = "follow";
+	let mayRun = isAsked;
 	for (let tries = 0; ; tries++) {
+		Object.assign(headers, { [TRY]: mayRun ? randomPart() : "repeat" });
+		mayRun = false;
 		try {
 			let response = await fetch(url, { ...options, redirect, keepalive: isKeptAlive && !tries });
 			if (response.type === "opaqueredirect") {
@@ -59,6 +66,7 @@ export async function post({ url, from, data, isMultipart, bytes, outlastsPage }
 				AbortSignal.timeout(DOWNLOADING).addEventListener("abort", abort);
 				return await readFile(response).then((file) => ({ reply: "file", next: "", file }), unanswered);
 			}
+			mayRun = response.headers.get(TRY) === "unused";
 			const answer = await answerOf(response);
 			if (response.status === 202 && answer?.reply === "accepted") {
 				stored ??= answer;

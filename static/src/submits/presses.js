@@ -1,6 +1,5 @@
-// Ignores a repeated press that would do something else than the press before it (S48). The first press can have reset
-// its form, and can have put another control under the pointer or into the focus. A repeat that would do the same is
-// left to machine.js.
+// Ignores a repeated press that would submit the form of the press before it again, or do something else than that press
+// (S48). The first press can have put another control under the pointer or into the focus.
 //
 // The second click of a double click and a held Enter are repeats, because the browser says so. Keys and taps have no
 // reliable count, so a second one is a repeat if it comes soon, and the user has done nothing else in between.
@@ -19,6 +18,7 @@ import { observers } from "./submission.js";
 
 const SOON = 1000; // ms within which a second key or tap repeats the first
 const CONTROL = "a[href],button,input,select,textarea,label,summary";
+const BUTTON = "button:not([aria-checked],[aria-pressed]),input:is([type=submit],[type=image],[type=button])";
 const SUBMITS_BY_ENTER = "input:not([type=file],[type=color],[type=button],[type=reset],[type=submit],[type=image])";
 const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[type=reset],[readonly],:disabled";
 
@@ -123,18 +123,19 @@ function onOutcome(_, { status }) {
 }
 
 /**
- * Reports whether a repeat would send the form of the first press without one of its entries. A held key has no use in a
- * form with fields, also if they look the same after the submit.
+ * Reports whether a repeat could submit the form that the first press has submitted. A control that the click changes, such
+ * as a checkbox, may do so unless the form has lost another entry.
  * @param {Press} press
  * @param {Event} event
  */
-function sendsOther({ sent }, event) {
+function sendsAgain({ sent }, event) {
 	const form = formOf(event.target);
-	if (!form || !sent?.entries.length || recordOf(form) !== sent.record || countsEachClick(form)) return false;
+	if (!form || !sent || recordOf(form) !== sent.record || countsEachClick(form)) return false;
+	if (event instanceof KeyboardEvent || dom(event.target).closest(BUTTON)) return true;
 	const entries = new Set(controlsIn(form).map(describeEntry));
 	// The user's own click changes a checkbox before its event.
 	const expected = sent.entries.filter((_, i) => event.type !== "click" || sent.controls[i] !== event.target);
-	return /** @type {KeyboardEvent} */ (event).repeat || !expected.every((entry) => entries.has(entry));
+	return !expected.every((entry) => entries.has(entry));
 }
 
 /** Reports whether the page has put another control in the place of the first. @param {Press} press @param {Control} control */
@@ -153,6 +154,19 @@ function hitsOther(press, control) {
 /** Reports whether a key or tap repeats the first press by its time. @param {Press["kind"]} kind @param {Event} event */
 const isSoon = (kind, event) => (first?.kind ?? kind) === kind && event.timeStamp < until;
 
+/**
+ * Reports whether a tap on a submit button repeats the first one: it is on the same button, or on one that has taken its place.
+ * @param {Event} event
+ * @param {Control} control
+ */
+function isSecondTap(event, control) {
+	if (!isSoon("tap", event)) return false;
+	if (!first) return true; // the first tap has loaded this document
+	if (isSame(first.control, control) && sendsAgain(first, event)) return true;
+	const isInPlace = first.point && controlOf(document.elementFromPoint(...first.point)).element === control.element;
+	return !!first.sent && !!isInPlace && hitsOther(first, control);
+}
+
 /** @param {Event} event */
 function ignore(event) {
 	event.preventDefault();
@@ -169,11 +183,10 @@ function onMouse(event) {
 	const control = controlOf(event.target);
 	if (event.detail > 1) {
 		// Without a first press, that one has loaded this document.
-		const isOther = first ? hitsOther(first, control) || sendsOther(first, event) : control.button || isCovered();
+		const isOther = first ? hitsOther(first, control) || sendsAgain(first, event) : control.button || isCovered();
 		if (isOther) return ignore(event);
 	} else if (event.detail === 1) {
-		const tap = pointerKind === "tap" && isSoon("tap", event) ? first : undefined;
-		if (tap && control.button && isSame(tap.control, control) && sendsOther(tap, event)) return ignore(event);
+		if (control.button && pointerKind === "tap" && isSecondTap(event, control)) return ignore(event);
 		// A label passes its click on to its field, perhaps without the point.
 		const point = event.type === "click" && control.element === first?.control.element ? first.point : undefined;
 		notePress(pointerKind, control, event, point ?? [event.clientX, event.clientY]);
@@ -189,7 +202,7 @@ function onKey(event) {
 	if (!isPress) return endWait();
 	const control = controlOf(event.target);
 	if (event.repeat) {
-		if (!first || hitsOther(first, control) || sendsOther(first, event)) ignore(event);
+		if (!first || hitsOther(first, control) || sendsAgain(first, event)) ignore(event);
 		until = event.timeStamp + SOON;
 	} else if (isSoon("key", event)) onSecondKey(event, control);
 	else notePress("key", control, event);
@@ -204,7 +217,7 @@ function onKey(event) {
 function onSecondKey(event, control) {
 	const { button, element, record } = control;
 	if (button && dom(element)?.name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
-	if (first && sendsOther(first, event)) ignore(event);
+	if (first && sendsAgain(first, event)) ignore(event);
 	else if (!first || !isSame(first.control, control) || record !== first.control.record) {
 		const goesOn = record === first?.control.record && !first.control.button;
 		const submits = record && element?.matches(SUBMITS_BY_ENTER) && !countsEachClick(formOf(element));

@@ -8,6 +8,7 @@ import { controlsIn, setSubmitted } from "../fields/unsaved.js";
 import { isChangeAlert } from "../forms/about.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { EDIT, withoutPrefix } from "../forms/controls.js";
+import { renderingsOf } from "../forms/copy.js";
 import { onFormData } from "../forms/edits.js";
 import { quote, textsOf } from "../forms/lost_texts.js";
 import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
@@ -16,7 +17,7 @@ import { Save } from "../forms/submitted_tokens.js";
 import { showSaved } from "../forms/autosave_entries.js";
 import { upload } from "../forms/upload.js";
 import { addressNow, isOnPath, pathAndQuery, urlNow } from "../page/address.js";
-import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend } from "../page/alerts.js";
+import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
@@ -84,6 +85,9 @@ export class Submission {
 	keepsEntries;
 	hasLeft = false; // the user has chosen another page since it was sent, so its next page does not follow
 	isPosted = false; // a request with its key may have been made
+	isAsked = true; // the user has asked for it since its last request, so web.Handle may run
+	/** @type {{form: Element, renderings: number} | undefined} its form before the next page was fetched */
+	#departed;
 	/** @type {SentText[]} what it has taken from the text fields */
 	texts = [];
 	/** @type {Set<SentText>} the texts of earlier submits with which its own begin */
@@ -237,8 +241,9 @@ export class Submission {
 		this.save.send(data);
 		const bytes = filesOf(this.data).reduce((sum, { size }) => sum + size, 0);
 		const isMultipart = this.isMultipart && !this.#uploaded;
-		const { url, from, isAutomatic } = this;
-		const answer = await post({ url, from, data, isMultipart, bytes, outlastsPage: isAutomatic }, notify);
+		const { url, from, isAutomatic, isAsked } = this;
+		this.isAsked = false;
+		const answer = await post({ url, from, data, isAsked, isMultipart, bytes, outlastsPage: isAutomatic }, notify);
 		if (isAutomatic) return withoutConsequences(answer);
 		return answer.reply === "accepted" && this.nextPage(answer) ? { ...answer, reply: "next page" } : answer;
 	}
@@ -263,9 +268,12 @@ export class Submission {
 	nextPage({ next }) {
 		if (!next || this.hasLeft || !isOnPath(this.from)) return;
 		const url = new URL(next, urlNow().href);
-		const here = [this.from, addressNow()];
-		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
-		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
+		if (/^https?:$/.test(url.protocol)) return url;
+	}
+
+	/** Notes that the next page is about to be fetched. If that page has the form, the reset needs no further copy of it. */
+	noteDeparture() {
+		this.#departed = { form: this.element, renderings: renderingsOf(this.element) };
 	}
 
 	/**
@@ -274,7 +282,9 @@ export class Submission {
 	 * @returns {Promise<"reset" | "kept" | "late" | undefined>} see showAcceptance
 	 */
 	async reset(since) {
-		if (!this.isAutomatic && !this.keepsEntries?.()) return showAcceptance(this, this.current.shown, since);
+		const before = this.#departed;
+		const isFresh = !!before && (this.element !== before.form || renderingsOf(before.form) > before.renderings);
+		if (!this.isAutomatic && !this.keepsEntries?.()) return showAcceptance(this, this.current.shown, since, isFresh);
 		await this.current.shown;
 		const form = findForm(this);
 		if (form && this.isAutomatic && since() !== "submit") await showSaved(form, this.snapshot);
@@ -288,8 +298,10 @@ export class Submission {
 
 	/** Reports an accepted submit to the user and the application. */
 	reportAccepted() {
-		const { next, flash } = this.current.answer;
-		if (flash) reportSuccess(this, flash);
+		const { reply, next, flash } = this.current.answer;
+		// A server of release 0.7 puts the message into the answer if the next page is the open one.
+		if (flash && reply === "next page") reportOnNextPage(this, flash, () => showFlash(flash), true);
+		else if (flash) reportSuccess(this, flash);
 		this.save.end(this.element);
 		this.end({ status: "accepted", next });
 	}

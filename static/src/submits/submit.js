@@ -9,7 +9,7 @@ import { EDIT } from "../forms/controls.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender, setReserved } from "../forms/rerender_queue.js";
 import { dropSignIn } from "../forms/draft_rules.js";
-import { isOnPath } from "../page/address.js";
+import { isOnPath, isShown } from "../page/address.js";
 import { findForm, linkTo, RESEND, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { dropFlash, showWaitingFlash } from "../page/flash_cookie.js";
@@ -25,15 +25,12 @@ import { Departure } from "./leaving.js";
 import { isBusy, isOpen, isUnanswered, START, step } from "./machine.js";
 import { Submission } from "./submission.js";
 import { isInField, takeTexts } from "../forms/texts.js";
-import { noteProgress } from "./preceding_requests.js";
+import { noteProgress, untilDone } from "./preceding_requests.js";
 
 /** @typedef {import("./machine.js").Submit} Submit */
 /** @typedef {import("./submission.js").Outcome} Outcome */
 
 const FORM = "form[data-ls-form]";
-const BUSY_BUTTON =
-	`${FORM}[aria-busy]:not([data-ls-each-click]) ` +
-	':is(button:not([type=button],[type=reset],[name="ls:render"],[data-ls-cancel]),input[type=submit])';
 const LOADING = 50000; // ms for which a next page may still come after its form is ready again
 
 let state = START;
@@ -69,7 +66,7 @@ export function submitNow(form, options = {}) {
  * @returns {boolean} whether it has any
  */
 export function resendAutomatic(form) {
-	const unknown = state.submits.filter((one) => one.isAutomatic && one.state === "unknown");
+	const unknown = state.submits.filter((one) => one.isAutomatic && one.state === "unknown" && !one.needsUser);
 	const ids = unknown.filter((one) => formOfSubmit(one) === form).map(({ id }) => id);
 	if (ids.length) dispatch({ type: "resend", ids });
 	return ids.length > 0;
@@ -300,7 +297,8 @@ async function perform(command, submit, submission) {
 		if (answer.user != null) users.set(submission.id, answer.user);
 		const wasStored = submitOf(id)?.state === "stored";
 		if (wasStored && answer.next === undefined) dropFlash(); // it says that the submit is being processed
-		dispatch({ type: "reply", id, reply: answer.reply, isRepeat: answer.isRepeat, leadsAway: submission.leadsAway });
+		const { reply, isRepeat, code } = answer;
+		dispatch({ type: "reply", id, reply, isRepeat, leadsAway: submission.leadsAway, needsUser: code === "not_known" });
 	};
 	const next = submission.nextPage(submission.current.answer);
 	switch (command.type) {
@@ -339,6 +337,7 @@ function go(id, submission) {
 	if (!state.exit?.isUnderWay || (exit?.id === id && exit.departure.isVisiting)) return;
 	exit?.departure.abandon();
 	exit = { id, departure: new Departure(stay) };
+	for (const one of state.submits) if (one.state === "leaving") submissions.get(one.id)?.noteDeparture();
 	const { answer } = submission.current;
 	const next = submission.nextPage(answer);
 	if (answer.leave) exit.departure.load(answer.leave);
@@ -387,10 +386,23 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 	dropSignIn(submitOf(id)?.key);
 	current.shown = current.change?.shown() ?? current.shown;
 	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
+	if (awaitsOwnPage() && !wasDoneBefore) {
+		// The reset can fetch this page, and would use up what the page shows only once.
+		submission.reportAccepted();
+		await untilDone(awaitsOwnPage);
+		return reset(id, submission);
+	}
 	await reset(id, submission);
 	if (!wasDoneBefore) return submission.reportAccepted();
 	repeatable.set(id, submission);
 	submission.reportDoneBefore(id);
+}
+
+/** Reports whether a submit has the open page as its next one, which has not come yet. */
+function awaitsOwnPage() {
+	const leaving = state.exit && submissions.get(state.exit.id);
+	const next = leaving?.nextPage(leaving.current.answer);
+	return !!next && isShown(next);
 }
 
 /** @param {number} id @param {Submission} submission */
@@ -502,16 +514,7 @@ function onInput({ target }) {
 }
 
 /** @param {MouseEvent} event */
-function onClick(event) {
-	const { target } = event;
-	// The commit of the first click can have changed the form's hidden values already.
-	/** @type {HTMLButtonElement | null} */
-	const submitter = event.detail > 1 ? dom(target).closest?.(BUSY_BUTTON) : null;
-	if (submitter?.form) {
-		const { content } = new Submission(submitter.form, { submitter });
-		const isSame = (/** @type {Submit} */ one) => isBusy(one) && one.isLast && one.contentNow === content;
-		if (state.submits.some(isSame)) return event.preventDefault();
-	}
+function onClick({ target }) {
 	if (!(target instanceof HTMLButtonElement)) return;
 	if (target.matches(RESEND)) {
 		const isMeant = (/** @type {Submission} */ one) =>
@@ -519,7 +522,9 @@ function onClick(event) {
 		const ids = [...submissions].flatMap(([id, one]) => (isMeant(one) ? id : []));
 		const { commands } = step(state, { type: "resend", ids }); // other submits of their queue go with them
 		const repeated = commands.flatMap((command) => (command.type === "begin" && submissions.get(command.id)) || []);
-		if (repeated.every(confirmRows)) dispatch({ type: "resend", ids });
+		if (!repeated.every(confirmRows)) return;
+		for (const one of submissions.values()) one.isAsked ||= isMeant(one);
+		dispatch({ type: "resend", ids });
 	} else if (target.matches("[data-ls-repeat]")) {
 		const original = repeatable.get(Number(target.value));
 		if (!original || !confirmRows(original)) return;

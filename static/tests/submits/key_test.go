@@ -16,7 +16,7 @@ func TestFormKeepsItsKeyUntilTheActorHasAnswered(t *testing.T) {
 		case 2, 4:
 			http.Error(w, "slow down", http.StatusTooManyRequests)
 		default:
-			next("/")(w, n)
+			next("")(w, n)
 		}
 	})
 	p.Eval(fixture.Impatient, nil)

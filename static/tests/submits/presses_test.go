@@ -3,6 +3,7 @@ package submits_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -63,7 +64,13 @@ func pressSite(t *testing.T, body ...any) *fixture.Site {
 	return fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), body...))
 }
 
-func TestS48_RepeatedPressDoesNotSendTheFormAfterItsReset(t *testing.T) {
+type repeatedPress struct {
+	name          string
+	first, second func(presser)
+}
+
+// repeatedPresses returns the ways to press the button #x-go twice. Enter goes to the focus.
+func repeatedPresses() []repeatedPress {
 	click, enter := func(p presser) { p.Click("#x-go") }, func(p presser) { p.Keys("\r") }
 	tap := func(p presser) {
 		p.Eval(`press.pointer = "touch"`, nil)
@@ -71,21 +78,21 @@ func TestS48_RepeatedPressDoesNotSendTheFormAfterItsReset(t *testing.T) {
 		p.Eval(`press.pointer = "mouse"`, nil)
 	}
 	space := func(p presser) { p.Type("#x-go", " ") }
-	repeats := []struct {
-		name          string
-		first, second func(presser)
-	}{
+	return []repeatedPress{
 		{"double click", click, func(p presser) { p.clickAgain("#x-go") }},
 		{"held Enter", enter, func(p presser) { p.pass(5000); p.holdEnter() }},
 		{"second Enter", enter, enter},
 		{"second Space", space, space},
 		{"second tap", tap, tap},
 	}
+}
+
+func TestS48_RepeatedPressDoesNotSendTheFormAfterItsReset(t *testing.T) {
 	fixture.AlwaysInEachBrowser(t, func(t *testing.T, window fixture.Window) {
 		s := pressSite(t, pressForm("x", fixture.NoteFields("x")))
 		p := openPresser(s, window)
 		var want []string
-		for _, repeat := range repeats {
+		for _, repeat := range repeatedPresses() {
 			p.Type("#x", repeat.name)
 			repeat.first(p)
 			p.wantSubmits(t, 1)
@@ -184,25 +191,67 @@ func TestS48_RepeatedPressDoesNotSendAFormThatAScriptSubmits(t *testing.T) {
 	}
 }
 
-func TestS45_S48_RepeatedPressCountsInALoneButtonAndWithTheOption(t *testing.T) {
+// loneButtons has components with the button #x-go, whose form changes in some way with each note.
+var loneButtons = map[string]any{
+	"same button":     loneButton("same", func(int) templ.Component { return pressForm("x", remind) }),
+	"replaced button": loneButton("replaced", func(n int) templ.Component { return pressForm("x", fmt.Sprintf(`<p id="p%d">%s</p>`, n, remind)) }),
+	"next row":        loneButton("next", func(n int) templ.Component { return pressForm(fmt.Sprint(n), remind) }),
+	"next row without a key": loneButton("unkeyed", func(n int) templ.Component {
+		return fixture.Within(views.Form(fixture.AddNote, "/note/a"), `<input type="hidden" name="text" value="`, n, `">`, remind)
+	}),
+}
+
+const remind = `<button id="x-go">Remind</button>`
+
+func loneButton(name string, form func(notes int) templ.Component) any {
+	return views.Component1("lone_"+name, fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+		return fixture.Parts(`<div><p id="count">`, len(d.Notes), `</p>`, form(len(d.Notes)), `</div>`)
+	})
+}
+
+func TestS48_RepeatedPressOfALoneButtonIsOneSubmit(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
-		s := pressSite(t, pressForm("plus", `<input id="stamp" type="hidden" name="text"><button id="plus">+1</button>`),
-			pressForm("x", fixture.NoteFields("x"), views.FormCountsEachClick()))
+		for name, view := range loneButtons {
+			t.Run(name, func(t *testing.T) {
+				p := openPresser(pressSite(t, view), window)
+				for i, repeat := range repeatedPresses() {
+					p.pass(1000)
+					p.Eval(`document.querySelector("#x-go").focus()`, nil)
+					repeat.first(p)
+					p.wantSubmits(t, 1)
+					p.WaitText("#count", fmt.Sprint(i+1))
+					p.Eval(`document.querySelector("#x-go").focus()`, nil)
+					repeat.second(p)
+					if p.wantSubmits(t, 0); t.Failed() {
+						t.Fatalf("a %s has submitted the form", repeat.name)
+					}
+				}
+			})
+		}
+	})
+}
+
+func TestS48_DoubleClickOnAButtonThatCallsSubmitIsOneSubmit(t *testing.T) {
+	s := pressSite(t, pressForm("x", `<button id="go" type="button"><b>Go</b></button>`))
+	p := openPresser(s, fixture.InChromium(t))
+	p.Eval(`go.onclick = () => go.form.requestSubmit(); 0`, nil)
+	p.Click("#go")
+	p.wantSubmits(t, 1)
+	p.clickAgain("#go")
+	p.wantSubmits(t, 0)
+}
+
+func TestS45_S48_RepeatedPressCountsWithTheOption(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, pressForm("x", `<button id="x-go" name="text" value="plus">+1</button>`, views.FormCountsEachClick()))
 		p := openPresser(s, window)
-		p.Eval(`plus.onclick = () => { stamp.value = "plus" }; 0`, nil) // the user has not entered that
-		for _, press := range []func(){
-			func() { p.Click("#plus") },
-			func() { p.clickAgain("#plus") },
-			func() { p.Type("#plus", "\r") },
-			func() { p.Keys("\r") },
-			p.holdEnter,
-			func() { p.Type("#x", "a"); p.Click("#x-go") },
-			func() { p.clickAgain("#x-go") },
-		} {
-			press()
+		for _, repeat := range repeatedPresses() {
+			repeat.first(p)
+			p.wantSubmits(t, 1)
+			repeat.second(p)
 			p.wantSubmits(t, 1)
 		}
-		s.WantNotes("a", "plus", "plus", "plus", "plus", "plus", "a", "")
+		s.WantNotes("a", slices.Repeat([]string{"plus"}, 2*len(repeatedPresses()))...)
 	})
 }
 

@@ -61,6 +61,7 @@ func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
 //
 //	enter FORM ok|bad   types a new text and clicks; the server refuses a bad one
 //	click FORM          clicks without typing
+//	double              completes the last click to a double click, which must store nothing
 //	press N             presses the Nth of the buttons "Send again" and "Do it again"
 //	cancel              cancels the uploads
 //	back                lets the next page arrive, and goes back
@@ -116,7 +117,7 @@ func drawClicks(seed int) clickSchedule {
 				add("cancel")
 			}
 			add(draw("wait 0", "wait "+strconv.Itoa(r.IntN(20)), "until outcome", "until outcome", "until leaving", "until leaving", "until ready", "release"))
-			add(draw("click "+form, "click "+form, "click "+form, "press 0", "press 1", "back"))
+			add(draw("click "+form, "click "+form, "click "+form, "double", "double", "press 0", "press 1", "back"))
 		}
 	}
 	return s

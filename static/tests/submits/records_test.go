@@ -24,7 +24,7 @@ func TestS9_QuickClickWithAnotherValueIsSent(t *testing.T) {
 	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	p.Click("#more")
 	arrived()
-	p.Eval(`more.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}))`, nil)
+	p.Click("#more")
 	release()
 	p.WaitFor(`outcomes.length && ` + noFormIsBusy)
 	s.WantNotes("a", "2", "3")

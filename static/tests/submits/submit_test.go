@@ -27,7 +27,7 @@ func next(to string) func(http.ResponseWriter, int) {
 }
 
 func TestFormIsSentOnceAndReset(t *testing.T) {
-	st, h, p := formPage(t, "", next("/"))
+	st, h, p := formPage(t, "", next(""))
 	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
@@ -60,7 +60,7 @@ func TestFormIsSentOnceAndReset(t *testing.T) {
 }
 
 func TestFormKeepsWhatWasTypedAfterSubmit(t *testing.T) {
-	_, h, p := formPage(t, ` enctype="multipart/form-data"`, next("/"))
+	_, h, p := formPage(t, ` enctype="multipart/form-data"`, next(""))
 	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
@@ -86,7 +86,7 @@ func TestFormRefusalIsShownInPlaceAndKept(t *testing.T) {
 	var st *fixture.Stub
 	st, h, p := formPage(t, "", func(w http.ResponseWriter, n int) {
 		if n > 2 {
-			next("/")(w, n)
+			next("")(w, n)
 			return
 		}
 		st.Set(func(st *fixture.Stub) {
@@ -138,7 +138,7 @@ func TestFormTriesAgainWithTheSameKey(t *testing.T) {
 			w.WriteHeader(502 + n%3)
 			return
 		}
-		next("/")(w, n)
+		next("")(w, n)
 	})
 	p.Eval(fixture.Impatient, nil)
 	p.Type("#qty", "2")
@@ -164,7 +164,7 @@ func TestFormTriesAgainWithTheSameKey(t *testing.T) {
 func TestClientLeavesOtherFormsToTheBrowser(t *testing.T) {
 	st := fixture.NewStub(t, `<form method="get" data-ls-form="G" data-ls-record="G." action="/frame"><button id="get">x</button></form>
 		<form method="post" data-ls-form="P" data-ls-record="P." action="/act"><button id="prevented">x</button></form>`)
-	h := &fixture.Posts{Answer: next("/")}
+	h := &fixture.Posts{Answer: next("")}
 	st.Mux.Handle("POST /act", h)
 	p := chromiumtest.Open(t).Visitor(t)
 	p.Goto(st.URL)
@@ -206,7 +206,7 @@ func TestFormKeepsItsValuesAfterAnUnknownAnswer(t *testing.T) {
 }
 
 func TestSecondSubmitWithOtherValuesFollowsTheFirst(t *testing.T) {
-	st, h, p := formPage(t, "", next("/"))
+	st, h, p := formPage(t, "", next(""))
 	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
@@ -247,7 +247,7 @@ func TestRefusalOfTheFirstSubmitStaysWhenTheSecondSucceeds(t *testing.T) {
 		if n == 1 {
 			http.Error(w, "only 3 left", http.StatusForbidden)
 		} else {
-			next("/")(w, n)
+			next("")(w, n)
 		}
 	})
 	h.HoldAnswers(t)
@@ -297,7 +297,7 @@ func TestFormShowsTheNewStateAfterSuccess(t *testing.T) {
 	for _, updateFirst := range []bool{true, false} {
 		for _, submit := range []string{`document.querySelector("#go").click()`, `qty.focus(); qty.form.requestSubmit()`, `sel.focus(); sel.form.requestSubmit()`} {
 			st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k">`+before+`</div>`)+fixture.FenceScope)
-			h := &fixture.Posts{Answer: next("/")}
+			h := &fixture.Posts{Answer: next("")}
 			h.HoldAnswers(t)
 			st.Mux.Handle("POST /act", h)
 			p := st.Visit()
@@ -330,7 +330,7 @@ func TestFormOutsideOfComponentsShowsTheNewStateAfterSuccess(t *testing.T) {
 	st := fixture.NewStub(t, fmt.Sprintf(settings, "1", " selected", "")+`<p id="rest">old</p>`)
 	st.Mux.Handle("POST /act", &fixture.Posts{Answer: func(w http.ResponseWriter, n int) {
 		st.Set(func(st *fixture.Stub) { st.Body = `<p>new</p>` + fmt.Sprintf(settings, "12", "", " selected") })
-		next("/")(w, n)
+		next("")(w, n)
 	}})
 	p := chromiumtest.Open(t).Visitor(t)
 	p.Goto(st.URL)

@@ -42,6 +42,12 @@ async function call(path, body) {
 /** @param {number} ms */
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
+/** @param {HTMLFormElement} form @param {number} detail counts the clicks of a double click */
+function clickSend(form, detail) {
+	const click = new form.ownerDocument.defaultView.MouseEvent("click", { bubbles: true, cancelable: true, detail });
+	form.querySelector("button.send").dispatchEvent(click);
+}
+
 class Round {
 	/** @type {Intent[]} in the order of their first clicks */
 	intents = [];
@@ -61,6 +67,7 @@ class Round {
 	#document;
 	/** @type {() => void} ends the pause of #until */
 	#wake = () => {};
+	#clicked = ""; // the form of the last click, until the user types or an outcome is not known
 	#isHolding = false;
 	#outcomes = 0;
 	#typed = 0;
@@ -104,11 +111,14 @@ class Round {
 		switch (verb) {
 			case "enter":
 				await this.#goBack();
+				this.#clicked = "";
 				this.#fill(name, kind);
 				return this.#click(name, true);
 			case "click":
 				await this.#goBack();
 				return this.#click(name);
+			case "double":
+				return this.#double();
 			case "press":
 				return this.#press(Number(name));
 			case "cancel":
@@ -330,7 +340,11 @@ class Round {
 		const isBusy = this.#isBusy(name);
 		const latest = this.#latest.get(name);
 		const isEqual = !!latest && latest.text === text && name !== COUNTED;
-		const press = () => form.querySelector("button.send").click();
+		const press = () => {
+			this.#clicked = name;
+			form.ownerDocument.addEventListener("lockstep:unknown", () => (this.#clicked = ""), { once: true });
+			clickSend(form, 1);
+		};
 		const mayBeReset = name === UPLOAD && this.#unconfirmedOf(name).length > 1; // a later upload can end first
 		if (isBusy && latest && !latest.isNotInForm && !isFilled && !mayBeReset && text !== latest.text) {
 			this.problems.push(`the busy form ${name} shows "${text}" in place of "${latest.text}"`);
@@ -353,6 +367,13 @@ class Round {
 		}
 		this.#note(`  wants ${text}`);
 		this.#intend({ form: name, desk, text, isUpload: name === UPLOAD, mayMerge: isEqual && isBusy }, press);
+	}
+
+	#double() {
+		const form = this.#clicked && this.#clicked !== COUNTED && this.#form(this.#clicked);
+		if (!form) return;
+		this.#note(`  double click in ${this.#clicked}`);
+		clickSend(form, 2);
 	}
 
 	/** @param {Intent} intent @param {() => void} press */
