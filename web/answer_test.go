@@ -127,7 +127,7 @@ func TestS20_FlashIsShownOnceAndIsText(t *testing.T) {
 			}
 		}
 	}
-	w := post(t, s, "/join", validMember, with(asScript, "Lockstep-Page", "/plain"))
+	w := post(t, newClubSite(t, web.Answer{Stay: true, Flash: message}), "/join", validMember, asScript)
 	if replyOf(t, body(w)).Flash != message || w.Header().Get("Set-Cookie") != "" {
 		t.Errorf("a page that stays gets %s and %v, want the message and no cookie", body(w), w.Header())
 	}

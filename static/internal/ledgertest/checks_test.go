@@ -190,7 +190,7 @@ func (l *ledger) checkConflicts() {
 	}
 }
 
-// 6. Only what was entered: each commit has a submit that the user has meant. A repeated press adds no row that is empty or reset.
+// 6. Only what was entered: each commit has a submit that the user has meant. A repeated press adds none.
 
 func (l *ledger) checkEntered(c office.Commit) {
 	at := place{c.Kind, c.Record}

@@ -279,22 +279,6 @@ func (l *ledger) storesOnce(kind office.Kind) bool {
 	return kind == office.Order && l.layout.OrderLeaves && l.layout.HasModal
 }
 
-// lastSubmit returns the submit that the user has just made at a place.
-func (l *ledger) lastSubmit(at place) submit {
-	if last := len(l.submits) - 1; last >= 0 && l.submits[last].at == at {
-		return l.submits[last]
-	}
-	return submit{}
-}
-
-// noteRepeat takes note of a repeated press. It can send the same entries again if the form is ready and still has them. The user has not
-// asked for a further row with words.
-func (l *ledger) noteRepeat(s submit) {
-	if !s.at.Kind.Creates() || s.isBlank && !l.isLeft(s.at.Kind) {
-		l.submits = append(l.submits, s)
-	}
-}
-
 // noteLink takes note of a click on a link, or with "" of another way to a page.
 func (l *ledger) noteLink(address string) { l.link, l.next = address, "" }
 

@@ -72,7 +72,6 @@ func (d *deck) drawRhythm(s *step) {
 func (r *round) repeatPress(s step, c control) {
 	before := r.view()
 	r.notePress(s, c)
-	sent := r.ledger.lastSubmit(c.place)
 	presses, followsOther := 2, false
 	if s.verb == doubleClicks {
 		r.window.Click(c.Selector)
@@ -87,9 +86,6 @@ func (r *round) repeatPress(s step, c control) {
 	for range presses - 1 {
 		if r.awaitNextPress(s.rhythm); r.hasFailed() || r.view().Document != before.Document {
 			break // the probe does not outlast a load
-		}
-		if c.submits(s.verb) {
-			r.ledger.noteRepeat(sent)
 		}
 		if link, ok := r.view().focusedLink(); ok && s.verb == entersTwice && link != c.Label {
 			// A second Enter is ignored only if it submits, because a quick user opens a menu and chooses its first item.

@@ -17,7 +17,7 @@ import (
 // This file tests an Answer.Next that is the open page (S19).
 
 // openKeySite opens a page whose form #name leads to an address. The first rendering after a submit has the key #key, far down in that form.
-// The function returns how often the page was rendered since its last call.
+// #count has the number of submits. The function returns how often the page was rendered since its last call.
 func openKeySite(t *testing.T, p fixture.Window, root, to string) (*fixture.Site, func() int) {
 	var s *fixture.Site
 	shown, renderings := 0, 0
@@ -30,8 +30,11 @@ func openKeySite(t *testing.T, p fixture.Window, root, to string) (*fixture.Site
 		})
 		return templ.Raw(html + `</div>`)
 	}
+	count := func(context.Context) templ.Component {
+		return fixture.Parts(`<p id="count">`, len(s.Desk("a").Notes), `</p>`)
+	}
 	form := views.Form(fixture.AddNote, "/echo?to="+strings.ReplaceAll(to, "#", "%23"))
-	s = fixture.NewSite(t, `<div `, root, `>`, fixture.Within(views.Object(fixture.Desks.Ref("a")),
+	s = fixture.NewSite(t, `<div `, root, `>`, count, fixture.Within(views.Object(fixture.Desks.Ref("a")),
 		pressForm("comment", fixture.NoteFields("comment")), fixture.Within(form, fixture.NoteFields("name"), key)), `</div>`)
 	p.Goto(s.URL + "/plain")
 	s.Open(p)
@@ -55,8 +58,8 @@ func TestS19_NextThatIsTheOpenPageIsFetchedOnceAndShown(t *testing.T) {
 					p.Type("#comment", "unsent")
 					p.Type("#name", "CI\r")
 					p.WaitFor(`document.querySelector("[data-ls-flash]")?.textContent === "Added CI" && ` + noFormIsBusy)
-					fixture.WantJS(t, p, `[window.key?.textContent, comment.value, document.querySelector("#name").value, !!window.isSameDocument]`,
-						fmt.Sprint("key 1,unsent,,", root != ""))
+					fixture.WantJS(t, p, `[count.textContent, window.key?.textContent, comment.value, document.querySelector("#name").value, !!window.isSameDocument]`,
+						fmt.Sprint("1,key 1,unsent,,", root != ""))
 					if got := renderings(); got != 1 {
 						t.Errorf("the page was fetched %d times, want once", got)
 					}
