@@ -131,7 +131,7 @@ func openGarden(ctx context.Context, address string, store files.Store) (*garden
 	mux := http.NewServeMux()
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	mux.Handle("GET /plants", live.Page(showPlants))
-	mux.Handle("POST /plants", web.WriteCommand(live, AddPlant, insertPlant, web.Answer{Next: "/plants", Again: showPlants}, plantRows.Clean))
+	mux.Handle("POST /plants", web.WriteCommand(live, AddPlant, insertPlant, web.Answer{Stay: true, Again: showPlants}, plantRows.Clean))
 	mux.Handle("GET /plants.csv", Plants.Export(live, engine, plantRows.StateOf))
 	engine.MountImport(mux, live, "/plants", plantImport)
 	return &garden{db, rt, live, signInAda(engine.Middleware(mux))}, nil

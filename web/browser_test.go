@@ -35,7 +35,7 @@ func site(live *web.Live, parts ...any) http.Handler {
 		all := append([]any{`<!DOCTYPE html><html lang="en"><head><title>Rooms</title><link rel="icon" href="data:,">`, views.Script(), "</head><body>"}, parts...)
 		return markup(append(all, "</body></html>")...), nil
 	}))
-	r.Post("/knock", web.Action(live, Knock, func(*http.Request) (actors.Ref[Room], error) { return Rooms.Ref("1"), nil }, web.Answer{Next: "/"}))
+	r.Post("/knock", web.Action(live, Knock, func(*http.Request) (actors.Ref[Room], error) { return Rooms.Ref("1"), nil }, web.Answer{Stay: true}))
 	return r
 }
 

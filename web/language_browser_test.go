@@ -27,7 +27,7 @@ func kioskRoutes(live *web.Live, head, body templ.Component) http.Handler {
 		live.Render(w, r, http.StatusOK, page)
 	})
 	theKiosk := func(*http.Request) (actors.Ref[Room], error) { return kiosks.Ref("1"), nil }
-	r.Post("/sell", web.Action(live, kioskSell, theKiosk, web.Answer{Next: "/"}))
+	r.Post("/sell", web.Action(live, kioskSell, theKiosk, web.Answer{Stay: true}))
 	return r
 }
 

@@ -93,7 +93,7 @@ func wantNotice(t *testing.T, live *web.Live, answer *httptest.ResponseRecorder,
 func TestS18_BrowserIsToldThatASubmitWasARepeat(t *testing.T) {
 	live := newLive(t, runtimetest.Open(t, ovens).Runtime)
 	write := func(*http.Request, *sql.Tx, int) (int, error) { return 0, nil }
-	for i, answer := range []web.Answer{{Next: "/"}, {Next: "/", Flash: "Baked."}} {
+	for i, answer := range []web.Answer{{Stay: true}, {Stay: true, Flash: "Baked."}} {
 		for _, h := range []http.Handler{web.Action(live, bake, theOven, answer), web.Write(live, bakeForm, write, answer)} {
 			entries := fmt.Sprint("value=0&_ls_key=k", i)
 			first := cookieOf(post(t, h, "/", entries, nil))

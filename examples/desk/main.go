@@ -75,11 +75,11 @@ func (d *desk) routes() http.Handler {
 		r.Use(d.requireAgent)
 		r.Get("/", d.live.Page(d.showList))
 		r.Get("/tickets/{id}", d.live.Page(d.showTicket))
-		r.Post("/tickets/{id}/reply", web.Write(d.live, AddReply, d.insertReply, d.backToTicket("Reply sent.")))
-		r.Post("/tickets/{id}/edit", web.WriteCommand(d.live, EditTicket, saveTicket, d.backToTicket("Ticket saved.")))
-		r.Post("/tickets/{id}/take", web.Write(d.live, ChangeTicket, d.take, d.backToTicket("The ticket is yours.")))
-		r.Post("/tickets/{id}/close", web.WriteCommand(d.live, ChangeTicket, setStatus("closed"), d.backToTicket("Ticket closed.")))
-		r.Post("/tickets/{id}/reopen", web.WriteCommand(d.live, ChangeTicket, setStatus("open"), d.backToTicket("Ticket reopened.")))
+		r.Post("/tickets/{id}/reply", web.Write(d.live, AddReply, d.insertReply, d.stayOnTicket("Reply sent.")))
+		r.Post("/tickets/{id}/edit", web.WriteCommand(d.live, EditTicket, saveTicket, d.stayOnTicket("Ticket saved.")))
+		r.Post("/tickets/{id}/take", web.Write(d.live, ChangeTicket, d.take, d.stayOnTicket("The ticket is yours.")))
+		r.Post("/tickets/{id}/close", web.WriteCommand(d.live, ChangeTicket, setStatus("closed"), d.stayOnTicket("Ticket closed.")))
+		r.Post("/tickets/{id}/reopen", web.WriteCommand(d.live, ChangeTicket, setStatus("open"), d.stayOnTicket("Ticket reopened.")))
 	})
 	return r
 }

@@ -209,7 +209,7 @@ func (d *desk) take(r *http.Request, tx *sql.Tx, _ actors.None) (before string, 
 	return before, err
 }
 
-// backToTicket shows the ticket after a submit, with a message or with what was wrong.
-func (d *desk) backToTicket(message string) web.Answer {
-	return web.Answer{NextFor: func(r *http.Request, _ any) string { return ticketOf(r).URL() }, Again: d.showTicket, Flash: message}
+// stayOnTicket keeps the ticket open after a submit, with a message or with what was wrong.
+func (d *desk) stayOnTicket(message string) web.Answer {
+	return web.Answer{Stay: true, Again: d.showTicket, Flash: message}
 }

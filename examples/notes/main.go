@@ -44,8 +44,8 @@ func routes(live *web.Live) http.Handler {
 	live.Mount(r) // after the sessions, because the connections of open pages need to know the user, too
 	showBoard, showSignIn := web.Show(boardPage), web.Show(signInPage)
 	r.Get("/", live.Page(showBoard))
-	r.Post("/write", web.Action(live, Write, web.To(board), web.Answer{Next: "/", Again: showBoard}, setAuthor))
-	r.Post("/remove", web.Action(live, Remove, web.To(board), web.Answer{Next: "/", Again: showBoard}, setAuthor))
+	r.Post("/write", web.Action(live, Write, web.To(board), web.Answer{Stay: true, Again: showBoard}, setAuthor))
+	r.Post("/remove", web.Action(live, Remove, web.To(board), web.Answer{Stay: true, Again: showBoard}, setAuthor))
 	r.Get("/sign-in", live.Page(showSignIn))
 	r.Post("/sign-in", revokePreviousUser(live, web.HandleCommand(live, SignIn, signIn, web.Answer{Next: "/", Again: showSignIn})))
 	r.Post("/sign-out", revokePreviousUser(live, signOut))

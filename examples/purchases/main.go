@@ -57,11 +57,11 @@ func routes(live *web.Live) http.Handler {
 	r.Get("/", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/purchases/"+uuid.NewString()+"/", http.StatusSeeOther)
 	})
-	same := web.Answer{NextFor: func(r *http.Request, _ any) string { return "/purchases/" + r.PathValue("id") + "/" }, Again: showPurchase}
+	stay := web.Answer{Stay: true, Again: showPurchase}
 	r.Get("/purchases/{id}/", live.Page(showPurchase))
-	r.Post("/purchases/{id}/buy", web.Action(live, Buy, thePurchase, same))
-	r.Post("/purchases/{id}/decide", web.Action(live, Decide, thePurchase, same))
-	r.Post("/purchases/{id}/cancel", web.Action(live, Cancel, thePurchase, same))
+	r.Post("/purchases/{id}/buy", web.Action(live, Buy, thePurchase, stay))
+	r.Post("/purchases/{id}/decide", web.Action(live, Decide, thePurchase, stay))
+	r.Post("/purchases/{id}/cancel", web.Action(live, Cancel, thePurchase, stay))
 	return r
 }
 

@@ -97,9 +97,9 @@ func (s *site) pages(r chi.Router) {
 	r.Get("/orders/latest", s.latestOrder)
 	r.Get("/orders/{id}", s.live.Page(s.orderPage))
 	r.Post("/cart/add", web.Action(s.live, Add, myCart, web.Answer{Stay: true, NextFor: cartWithoutScript, Again: s.pageOfAddForm}, s.isSold))
-	r.Post("/cart/change", web.Action(s.live, Change, myCart, web.Answer{Next: "/cart", Again: s.cartPage}))
-	r.Post("/cart/remove", web.Action(s.live, Remove, myCart, web.Answer{Next: "/cart", Again: s.cartPage}))
-	r.Post("/cart/renew", web.Action(s.live, Renew, myCart, web.Answer{Next: "/cart", Again: s.cartPage}))
+	r.Post("/cart/change", web.Action(s.live, Change, myCart, web.Answer{Stay: true, Again: s.cartPage}))
+	r.Post("/cart/remove", web.Action(s.live, Remove, myCart, web.Answer{Stay: true, Again: s.cartPage}))
+	r.Post("/cart/renew", web.Action(s.live, Renew, myCart, web.Answer{Stay: true, Again: s.cartPage}))
 	r.Post("/checkout", web.Action(s.live, CheckOut, myCart, web.Answer{Next: "/orders/latest", Again: s.checkoutPage}))
 
 	showSignIn := web.Show(signInPage)

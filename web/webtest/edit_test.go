@@ -68,11 +68,11 @@ func serveContact(t *testing.T) contactSite {
 	r := chi.NewRouter()
 	live.Mount(r)
 	r.Get("/{page}", live.Page(show))
-	r.Post("/live", web.Action(live, contact.Edit, target, web.Answer{Next: "/live", Again: show}))
-	r.Post("/plain", web.Action(live, contact.Edit, target, web.Answer{Next: "/plain", Again: show}))
+	r.Post("/live", web.Action(live, contact.Edit, target, web.Answer{Stay: true, Again: show}))
+	r.Post("/plain", web.Action(live, contact.Edit, target, web.Answer{Stay: true, Again: show}))
 	r.Post("/new", web.Action(live, contact.Edit, target, web.Answer{Stay: true, Again: show}))
-	r.Post("/bare", web.Action(live, contact.Edit, target, web.Answer{Next: "/bare"}))
-	r.Post("/replace", web.Action(live, contact.Replace, target, web.Answer{Next: "/replace", Again: show}))
+	r.Post("/bare", web.Action(live, contact.Edit, target, web.Answer{Stay: true}))
+	r.Post("/replace", web.Action(live, contact.Replace, target, web.Answer{Stay: true, Again: show}))
 	return contactSite{webtest.Serve(t, live, r), t, rt}
 }
 

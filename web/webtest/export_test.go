@@ -123,6 +123,7 @@ func (f *Form) SendAgain() []Attempt {
 	defer p.mu.Unlock()
 	for _, s := range slices.Backward(p.unknown) {
 		if s.formIn(p.doc) == f.element() {
+			s.isPosted = false
 			return exported(p.sendAgain(s, s))
 		}
 	}

@@ -199,7 +199,12 @@ func (a *attempt) show(r reply, d document) {
 
 func (a *attempt) goTo(next *url.URL) {
 	a.answer.Next = next.RequestURI()
-	a.leave = func() { a.page.Goto(a.answer.Next) }
+	a.leave = func() {
+		if a.status == accepted && a.answer.Next == a.page.URL() {
+			a.page.keepDrafts()
+		}
+		a.page.Goto(a.answer.Next)
+	}
 }
 
 func (s *submit) alert(text string) {
@@ -219,10 +224,11 @@ func (a *attempt) showAcceptance(r reply, d document) {
 		next, d.Flash = &a.address, ""
 		p.dropFlash(r)
 	}
-	if next.Host == a.address.Host && next.RequestURI() != a.address.RequestURI() {
-		if !a.isAutomatic { // the form can stay behind a dialog
-			a.change(func(_ *html.Node, state *formState) { clear(state.entries) })
-		}
+	if *d.Next != "" && !a.wasDoneBefore && next.Host == a.address.Host {
+		a.change(func(_ *html.Node, state *formState) { // the form can stay behind a dialog, or be on the next page
+			clear(state.entries)
+			clear(state.files)
+		})
 		a.goTo(next)
 		return
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"strings"
 	"time"
 
 	"github.com/a-h/templ"
@@ -97,15 +96,13 @@ func routes(live *web.Live, users accounts) chi.Router {
 	r.Use(users.Sessions)
 	live.Mount(r) // behind the sessions, so that connections have a user too
 	r.Get("/lots/{id}", live.Page(showLot))
-	r.Post("/lots/{id}/bid", web.Action(live, PlaceBid, theLot, web.Answer{NextFor: lotURL, Again: showLot}, setBidder))
+	r.Post("/lots/{id}/bid", web.Action(live, PlaceBid, theLot, web.Answer{Stay: true, Again: showLot}, setBidder))
 	r.Get("/lots", live.Page(compareLots))
 	return r
 }
 
 // theLot serves the page and its form, so that both have the same actor.
 var theLot = web.ByPath(Lots, "id")
-
-func lotURL(r *http.Request, _ any) string { return strings.TrimSuffix(r.URL.EscapedPath(), "/bid") }
 
 func showLot(r *http.Request) (templ.Component, error) {
 	lot, err := theLot(r)

@@ -50,9 +50,10 @@ const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
  * @param {Sent} sent
  * @param {Promise<unknown>} shown resolved when the page shows the commit
  * @param {() => "nothing" | "edit" | "submit"} since returns what the user has done with the form since
+ * @param {boolean} [isFresh] the next page of the submit has brought a rendering, and must not be fetched again
  * @returns {Promise<"reset" | "kept" | "late">} kept: the user has gone on with the entries. late: the stored values are missing.
  */
-export async function showAcceptance(sent, shown, since) {
+export async function showAcceptance(sent, shown, since, isFresh) {
 	const current = () => findForm(sent) ?? sent.form;
 	// An earlier copy could be older than the updates.
 	if (isLive(current()) || dom(current()).querySelector("[data-ls]")) await shown;
@@ -60,7 +61,7 @@ export async function showAcceptance(sent, shown, since) {
 	const needsCopy = wasReshaped
 		? since() === "nothing"
 		: lacksNewest(current()) || (!isLive(current()) && (current() !== sent.form || hasEdits(current())));
-	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current()) : undefined;
+	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current(), isFresh) : undefined;
 	const isLate = copy && (await Promise.race([copy.then(() => false), pause(PATIENCE).then(() => true)]));
 	const showCopy = isLate ? undefined : await copy;
 	await shown;
@@ -131,16 +132,17 @@ async function resetLater(form, sent, copy) {
 /**
  * Loads the page again for the form's rendering, also through an outage, and lets updates change the form's shape.
  * @param {HTMLFormElement} form
+ * @param {boolean} [isFresh] the form has got that rendering already
  * @returns {Promise<ShowCopy | undefined>} shows the rendering, or a later one that an update could not show
  */
-async function loadCopy(form) {
+async function loadCopy(form, isFresh) {
 	dom(form).removeAttribute(RESHAPED);
 	const count = renderingsOf(form);
 	const load = new AbortController();
 	loads.get(form)?.abort();
 	loads.set(form, load);
-	const fresh = await fetchCopy(form, load.signal);
-	if (!fresh) return;
+	const fresh = isFresh ? withheld.get(form) : await fetchCopy(form, load.signal);
+	if (!fresh && !isFresh) return;
 	return (now) => {
 		const newest = renderingsOf(now) === count ? fresh : withheld.get(now);
 		if (!newest || isReshaped(now)) return;

@@ -191,7 +191,7 @@ class Autosave {
 	}
 
 	/** @param {Submission} submission @param {Outcome} outcome */
-	end(submission, { status, message = "", fields: [wrong] = [] }) {
+	end(submission, { status, code, message = "", fields: [wrong] = [] }) {
 		if (!this.#open.delete(submission)) return;
 		if (submission.snapshot === this.#sent) {
 			const reason = wrong ? `${describeField(this.form, wrong.field)}: ${wrong.message}` : message;
@@ -201,8 +201,9 @@ class Autosave {
 			if (status === "accepted" && this.#entries === "none" && hasLostOption(this.form, submission.snapshot))
 				this.rendered(false);
 		}
-		// After a save that is not known, the next try waits for the user or the network.
-		if (this.#entries === "due" && !this.#open.size && status !== "unknown") this.saveNow();
+		// After a save without an answer, the next try waits for the user or the network.
+		const isAnswered = status !== "unknown" || code === "not_known";
+		if (this.#entries === "due" && !this.#open.size && isAnswered) this.saveNow();
 		this.show();
 		if (!this.#open.size) for (const resolve of this.#waiting.splice(0)) resolve();
 	}

@@ -37,5 +37,8 @@ export const pathAndQuery = (url) => url.pathname + url.search;
 
 export const addressNow = () => pathAndQuery(urlNow());
 
+/** Reports whether an address is that of the page, apart from its fragment. @param {URL} url */
+export const isShown = (url) => url.origin === location.origin && pathAndQuery(url) === addressNow();
+
 /** Reports whether the user is still on the path of an address. A visit can lead to another one. @param {string} [address] */
 export const isOnPath = (address) => !address || address.split("?")[0] === urlNow().pathname;

@@ -14,7 +14,7 @@ import {
 } from "../forms/draft_rules.js";
 import { textsOf, withoutQuotes } from "../forms/lost_texts.js";
 import { checkRestored, noteLeaving, refillKeptPage } from "../forms/restored.js";
-import { addressNow, pathAndQuery } from "../page/address.js";
+import { addressNow, isShown, pathAndQuery } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { recordOf, retire } from "../page/record.js";
@@ -25,7 +25,7 @@ import { awaitsPage, isCurrent, keepsPositions, returnAddress, savedPosition, sh
 /** Selects what shows that the page has asked the user to reload it. */
 const ASKS_FOR_RELOAD = ".ls-notice button,[data-ls-status=denied],[data-ls-status=outdated]";
 
-let isReloading = false; // for a deploy
+let isReloading = false; // for a deploy, or because the next page of a submit is this one
 let keptAt = ""; // the address under which the document was last kept whole
 
 /**
@@ -110,6 +110,12 @@ export function watchDrafts() {
 	resumeAfterLoad();
 	addEventListener("lockstep:reload", ({ defaultPrevented }) => {
 		isReloading = !defaultPrevented;
+	});
+	addEventListener("lockstep:navigate", (event) => {
+		isReloading = isShown(new URL(/** @type {CustomEvent} */ (event).detail.url));
+	});
+	addEventListener("lockstep:visit", () => {
+		isReloading = false;
 	});
 	addEventListener("pagehide", () => {
 		keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD));

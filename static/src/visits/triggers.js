@@ -2,7 +2,7 @@
 // listener looks for the root when its event comes, so a page without visits is not observed.
 
 import { formOf } from "../fields/fields.js";
-import { targetOf, urlNow } from "../page/address.js";
+import { isShown, targetOf, urlNow } from "../page/address.js";
 import { dom } from "../page/dom.js";
 import {
 	addressOf,
@@ -175,7 +175,8 @@ function withdraw(form) {
 /** Visits the page that follows a submit. @param {Event} event */
 function onNavigate(event) {
 	const url = new URL(/** @type {CustomEvent} */ (event).detail.url, urlNow().href);
-	if (event.defaultPrevented || !findRoot() || !(listsPaths() || closesModal(url)) || !isVisit(url)) return;
+	const isCovered = isShown(url) || ((listsPaths() || closesModal(url)) && isVisit(url));
+	if (event.defaultPrevented || !findRoot() || !isCovered) return;
 	event.preventDefault();
 	goToNext(url.href);
 }

@@ -1,6 +1,6 @@
 // A visit fetches a page and shows it without leaving the document. A page with the same path is morphed into place.
-// A page with another path, and the page after a submit, replaces the content of the root, unless it only opens or closes
-// a dialog. At most one visit runs:
+// A page with another path, or after a submit with another query, replaces the content of the root, unless it only opens or
+// closes a dialog. At most one visit runs:
 //
 //   idle → delayed → fetching → restoring → idle
 //
@@ -304,7 +304,8 @@ async function fetchOnce(visit, signal) {
 /** @param {Visit} visit @param {URL} from @param {URL} to @returns {import("./served.js").Change} */
 function changeFor({ cause }, from, to) {
 	const isOtherPath = to.pathname !== from.pathname && (cause === "history" || listsPaths());
-	return cause === "next" || isOtherPath ? "swap" : "morph";
+	const isOtherNext = cause === "next" && pathAndQuery(to) !== pathAndQuery(from);
+	return isOtherNext || isOtherPath ? "swap" : "morph";
 }
 
 /** Gives filters the history entry that they would have got if the user had waited for them, so that Back finds them. @param {Filter[]} filters */

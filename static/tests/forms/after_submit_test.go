@@ -27,8 +27,7 @@ func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
 					`<input id="at" type="radio" value="at"`, views.Field(ctx, "country", o.Country), `>`,
 					`<input id="de" type="radio" value="de"`, views.Field(ctx, "country", o.Country), `>`,
 					`<button id="leave" formaction="/order/next?to=/thanks">Leave</button>`,
-					`<button id="download" formaction="/order/next?to=/download">Download</button>`,
-					`<button id="jump" formaction="/order/next?to=/%23title">Jump</button>`)
+					`<button id="download" formaction="/order/next?to=/download">Download</button>`)
 			})
 		}))
 		const shown = `[title.value, title.getAttribute("autocomplete"), at.checked, de.checked, title.form.ariaBusy]`
@@ -42,15 +41,10 @@ func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
 		fixture.Connected(p)
 		fixture.WaitJS(p, shown, "TEA,name,false,true,")
 
-		fixture.Enter(p, "#title", "pot")
-		p.Click("#at")
-		p.Click("#jump")
-		fixture.WaitJS(p, shown, "POT,name,true,false,")
-
 		s.OpenWithLimits(p) // WebKit does not report a download, so the form waits for its limit
 		fixture.Enter(p, "#title", "cup")
 		p.Click("#download")
-		fixture.WaitJS(p, shown, "CUP,name,true,false,")
+		fixture.WaitJS(p, shown, "CUP,name,false,true,")
 	})
 }
 

@@ -42,7 +42,7 @@ const (
 )
 
 // memoSite has visits. Its page "/" has the test's content and the link #away, and its page "/away" has no form.
-// POST /memo accepts a memo and stays, POST /memo/next leads to /thanks, and POST /memo/same to "/".
+// POST /memo accepts a memo and stays, and POST /memo/next leads to /thanks.
 type memoSite struct {
 	*fixture.Site
 	p     fixture.Window
@@ -84,7 +84,6 @@ func openMemoSite(t *testing.T, p fixture.Window, content func(query url.Values)
 		r.Get(path, live.Page(page))
 	}
 	r.Post("/memo", web.Handle(live, memoForm, store, web.Answer{Stay: true, Again: page}))
-	r.Post("/memo/same", web.Handle(live, memoForm, store, web.Answer{Next: "/", Again: page, Flash: "Your code is 4711."}))
 	r.Post("/memo/next", web.Handle(live, memoForm, store, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
 
 	ctx, stop := context.WithCancel(context.Background())

@@ -2,7 +2,6 @@ package forms_test
 
 import (
 	"net/url"
-	"sync/atomic"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -43,19 +42,5 @@ func TestS48_BackCancelsTheNextPageOfAnOpenSubmit(t *testing.T) {
 				fixture.WaitJS(p, `text.value`, "")
 			})
 		}
-	}
-}
-
-func TestS19_NextThatIsTheOpenPageShowsItsFlashAndNotItsNewContent(t *testing.T) {
-	p := fixture.InChromium(t)
-	var loads atomic.Int32
-	openMemoSite(t, p, func(url.Values) templ.Component {
-		return fixture.Parts(`<b id="loads">`, int(loads.Add(1)), `</b>`, fixture.Within(memoForm.Form("/memo/same"), memoText))
-	})
-	p.Type("#text", "Call Ada\r")
-	fixture.WantOutcomes(t, p, "accepted")
-	fixture.WantJS(t, p, `[loads.textContent, text.value, `+shownMessages+`].join()`, "1,,Your code is 4711.")
-	if got := loads.Load(); got != 2 {
-		t.Errorf("the page was rendered %d times, want once more for the copy of its form", got)
 	}
 }

@@ -131,6 +131,9 @@ func (r *resource) Editor() editor {
 		Save:   "string(list.At(" + r.Address("/", "row.ID") + "))",
 		Delete: "string(list.At(" + r.Address("/delete") + "))",
 	}
+	if !r.HasHistory { // the route of the list's own Delete stays on the page, and would not close the dialog
+		e.Delete = "string(list.At(" + r.Address("/", "row.ID", `"/delete"`) + "))"
+	}
 	if r.HasPage {
 		back := `.With("back", string(` + r.OnPage().Link + ")))"
 		e = editor{place: r.OnPage(), Save: "string(self" + back, Delete: `string((self + "/delete")` + back}
