@@ -42,7 +42,7 @@ const (
 	ClosedFlood    = "flood"   // sent too many frames that are not valid commands
 	ClosedRevoked  = "revoked"
 	ClosedOperator = "operator" // an operator made the page reconnect
-	ClosedRenewed  = "renewed"  // the identity expired, or was due for a new look
+	ClosedRenewed  = "renewed"  // routine: web.Config.Renew has passed, or the identity has expired
 	ClosedDrained  = "drained"  // web.Live.Run ended
 	ClosedFull     = "full"     // web.Config.MaxConns was reached
 	ClosedEach     = "each"     // web.Config.MaxConnsEach was reached

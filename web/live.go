@@ -167,9 +167,15 @@ type Config struct {
 	Heartbeat  time.Duration // between two pings of a connection, 15 s
 	WriteStall time.Duration // after which a connection is closed if the client reads nothing, 10 s
 	Recheck    time.Duration // between two checks of a subscription's policies, 30 s
-	Renew      time.Duration // after about which a connection is closed, so that the middleware sees the visitor again, 30 min
 	Compare    time.Duration // between two comparisons with the database, 1 s; disabled if the runtime is the single owner
 	Resyncs    int           // pages that are answered at the same time, 16; if 512 times as many wait, the others are told to return later
+
+	// Renew is the time within which a page replaces its WebSocket, so that the application's middleware sees the visitor again. The
+	// visitor does not notice that. The default is 30 s, and 30 min for a public page: it has no principal and no PerViewer or By component,
+	// rules of Public allow all that it shows, and Subscribe is empty. Set a longer time only if Subscribe reads the user and the session
+	// again. Pages of [Live.At], such as the dashboard's, have their own middleware, and never get a longer time from this field.
+	// A negative duration disables the renewal.
+	Renew time.Duration
 
 	// Limits of the hub.
 	MaxConns     int // open connections, 50,000

@@ -52,14 +52,8 @@ type seenByPolicies struct {
 	check *rule.Check
 }
 
-// follow asks whether the viewer in ctx may follow an actor. The context that it returns is the viewer's, with the values that the
-// middleware added. An error or a panic refuses.
-func (a *access) follow(ctx context.Context, actor actors.Address) (context.Context, error) {
-	ctx, _, err := a.beginCheck(ctx, actor)
-	return ctx, err
-}
-
-// beginCheck is follow for a caller that asks about the actor's components right afterwards. It passes the check to query.
+// beginCheck asks whether the viewer in ctx may follow an actor. The context that it returns is the viewer's, with the values that the
+// middleware added. An error or a panic refuses. A caller that asks about the actor's components right afterwards passes the check to query.
 func (a *access) beginCheck(ctx context.Context, actor actors.Address) (context.Context, *rule.Check, error) {
 	var seen seenByPolicies
 	err := a.ask(context.WithValue(ctx, seenKey{}, &seen), actors.Request{Type: actor.Type, ID: actor.ID}, a.subscribe)

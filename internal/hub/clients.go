@@ -15,8 +15,9 @@ type clients struct {
 
 	mu      sync.RWMutex
 	serving bool
-	pages   map[*page]bool
-	each    map[string]int // pages by principal, by session and by address
+	pages   map[*page]bool // true if it counts toward the limits
+	counted int            // pages that do
+	each    map[string]int // those by principal, by session and by address
 	empty   chan struct{}  // closed when the last page is gone; nil before close
 }
 
@@ -63,6 +64,7 @@ func (c *clients) add(p *page) *outbox.Ending {
 		return refused
 	}
 	c.pages[p] = true
+	c.counted++
 	for _, key := range p.keys {
 		c.each[key]++
 	}
@@ -82,7 +84,7 @@ func (c *clients) refuse(keys []string) *outbox.Ending {
 	switch {
 	case !c.serving:
 		return &outbox.Ending{Code: closeTryLater, Reason: strconv.Itoa(returnWithin(0)), Cause: realtime.ClosedEarly}
-	case len(c.pages) >= c.cfg.MaxConns:
+	case c.counted >= c.cfg.MaxConns:
 		return &outbox.Ending{Code: closeTryLater, Reason: strconv.Itoa(returnWithin(len(c.pages))), Cause: realtime.ClosedFull}
 	}
 	for _, key := range keys {
@@ -93,15 +95,27 @@ func (c *clients) refuse(keys []string) *outbox.Ending {
 	return nil
 }
 
-func (c *clients) remove(p *page) {
+// release stops counting a connection that is about to end, so that the limits admit its successor.
+func (c *clients) release(p *page) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	delete(c.pages, p)
+	if !c.pages[p] {
+		return
+	}
+	c.pages[p] = false
+	c.counted--
 	for _, key := range p.keys {
 		if c.each[key]--; c.each[key] == 0 {
 			delete(c.each, key)
 		}
 	}
+}
+
+func (c *clients) remove(p *page) {
+	c.release(p)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.pages, p)
 	c.cfg.Metrics.Gauge(realtime.GaugeConnections, -1)
 	if c.empty != nil && len(c.pages) == 0 {
 		close(c.empty)

@@ -1,7 +1,6 @@
 package hub
 
 import (
-	"math/rand/v2"
 	"sync"
 	"time"
 
@@ -22,6 +21,16 @@ type clocks struct {
 	beat    time.Time // of the next heartbeat
 	retry   time.Time // of components that could not be rendered
 	expires time.Time // of the connection
+
+	renew      time.Time // of the next step of the renewal
+	isRenewing bool      // its first step is done
+}
+
+// expireBy makes the connection end at a time, unless that is zero or the connection ends earlier; c.mu is held.
+func (c *clocks) expireBy(at time.Time) {
+	if !at.IsZero() && (c.expires.IsZero() || at.Before(c.expires)) {
+		c.expires = at
+	}
 }
 
 // startClocks starts the heartbeats of a page.
@@ -33,12 +42,8 @@ func (p *page) startClocks() {
 	if cfg.Heartbeat > 0 {
 		c.beat = p.hub.nextBeat(now)
 	}
-	if cfg.Renew > 0 {
-		c.expires = now.Add(cfg.Renew - cfg.Renew/5 + rand.N(2*cfg.Renew/5))
-	}
-	if e := p.who.Expires; !e.IsZero() && (c.expires.IsZero() || e.Before(c.expires)) {
-		c.expires = e
-	}
+	p.planRenewal()
+	c.expireBy(p.who.Expires)
 	c.running = true
 	p.setAlarm()
 }
@@ -53,7 +58,7 @@ func (h *Hub) nextBeat(now time.Time) time.Time {
 // setAlarm sets the alarm to the next of the times; clocks.mu is held.
 func (p *page) setAlarm() {
 	c := &p.clocks
-	for _, at := range []time.Time{c.beat, c.retry, c.expires} {
+	for _, at := range []time.Time{c.beat, c.retry, c.renew, c.expires} {
 		if c.running && !at.IsZero() {
 			p.hub.ticks.Set(&c.alarm, p, at) // the queue compares them, also after a jump of the wall clock
 		}
@@ -104,6 +109,10 @@ func (p *page) tick() {
 	if retry {
 		c.retry = time.Time{}
 	}
+	var renewalStep func()
+	if due(c.renew) && !expired {
+		renewalStep = p.advanceRenewal(now)
+	}
 	if !expired {
 		p.setAlarm()
 	}
@@ -120,5 +129,8 @@ func (p *page) tick() {
 	}
 	if retry {
 		p.hub.workers.Go(p.retry)
+	}
+	if renewalStep != nil {
+		renewalStep()
 	}
 }

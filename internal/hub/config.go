@@ -84,7 +84,7 @@ type Config struct {
 	WriteStall time.Duration // a page that reads nothing for so long is disconnected, 10 s
 	Recheck    time.Duration // between checks of the policies, 30 s
 	Compare    time.Duration // between comparisons with the database, 1 s
-	Renew      time.Duration // after about so long a connection is closed, so that the middleware sees the viewer again, 30 min
+	Renew      time.Duration // within which a socket is replaced, so that the middleware sees the viewer again, 30 s; 30 min for a public page
 
 	MaxConns     int // open connections, 50,000
 	MaxConnsEach int // open connections of one principal, one session, or one address of strangers, 200
@@ -123,7 +123,6 @@ func New(c Config) (*Hub, error) {
 	c.WriteStall = cmp.Or(c.WriteStall, 10*time.Second)
 	c.Recheck = cmp.Or(c.Recheck, 30*time.Second)
 	c.Compare = cmp.Or(c.Compare, time.Second)
-	c.Renew = cmp.Or(c.Renew, 30*time.Minute)
 	c.MaxConns = cmp.Or(c.MaxConns, 50_000)
 	c.MaxConnsEach = cmp.Or(c.MaxConnsEach, 200)
 	c.MaxScopes = cmp.Or(c.MaxScopes, wire.MaxScopes)

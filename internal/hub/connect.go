@@ -39,7 +39,9 @@ func (h *Hub) newPage(r *http.Request) *page {
 		hub: h, who: who, keys: keysOf(who, h.cfg.Address(r)), viewer: h.cfg.Sealer.Viewer(who.Principal, who.Session),
 		turn: make(turn, 1), notes: notes{opened: time.Now(), serial: rand.Uint32() | 1, id: wire.NewPageID()},
 	}
-	p.viewer += mountOf(r.Context())
+	mount := mountOf(r.Context())
+	p.viewer, p.isMounted = p.viewer+mount, mount != ""
+	p.isPrivate.Store(who.Principal != "" || h.access.wrapped) // the page's own HTML can be private, whatever its Objects are
 	return p
 }
 

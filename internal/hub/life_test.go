@@ -73,7 +73,7 @@ func TestR16_R17_HeartbeatsEndSilentConnectionsOnly(t *testing.T) {
 	})
 }
 
-// The hub closes a connection when the viewer's identity expires, and after about Config.Renew. The page then reconnects through the
+// The hub closes a connection when the viewer's identity expires, and within Config.Renew. The page then reconnects through the
 // application's middleware, which decides again.
 func TestConnectionIsRenewed(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -81,9 +81,9 @@ func TestConnectionIsRenewed(t *testing.T) {
 		renew         time.Duration
 		after, before time.Duration
 	}{
-		"when the identity expires":           {5 * time.Minute, 0, 5 * time.Minute, 5*time.Minute + time.Second},
-		"after half an hour":                  {0, 0, 24 * time.Minute, 36 * time.Minute},
-		"before an identity that lasts a day": {24 * time.Hour, time.Hour, 48 * time.Minute, 72 * time.Minute},
+		"when the identity expires":           {5 * time.Minute, time.Hour, 5 * time.Minute, 5*time.Minute + time.Second},
+		"within 30 seconds":                   {0, 0, 25 * time.Second, 30 * time.Second},
+		"before an identity that lasts a day": {24 * time.Hour, time.Hour, 53 * time.Minute, time.Hour},
 		"when it expires, without Renew":      {2 * time.Hour, -1, 2 * time.Hour, 2*time.Hour + time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -32,6 +32,8 @@ type page struct {
 	who       realtime.Identity
 	keys      []string // that it is counted by
 	viewer    string   // wire.Sealer.Viewer of who
+	isMounted bool     // it has connected at an address of WithMount
+	isPrivate atomic.Bool
 
 	turn        turn // guards what follows
 	scopes      scopes
@@ -43,7 +45,7 @@ type page struct {
 	syncs       *syncs // nil before the first sync
 	client      topic.Client
 	answerBytes int  // of HTML in the answers to the last subscribe, or to all subscribes of a poll
-	isSuspended bool // its poll is being answered
+	isSuspended bool // its poll is being answered, or its socket hands over
 
 	pings     pace.Meter   // used only by commands, so that a pong does not wait for the turn
 	issued    atomic.Int64 // the last result of issueTime in Unix nanoseconds, or 0
@@ -259,7 +261,9 @@ func (p *page) close() {
 	p.stopChecks()
 	p.turn.Lock()
 	defer p.turn.Unlock()
-	p.noteDeparture()
+	if !p.isHandedOver() {
+		p.noteDeparture()
+	}
 	for _, s := range slices.Clone(p.scopes) {
 		p.leave(s)
 	}
@@ -298,7 +302,7 @@ func (p *page) leave(s *scope) {
 	if len(v.scopes) > 0 {
 		v.Hide(s.places)
 	} else {
-		v.Leave()
+		v.Leave(p.absence())
 		p.actors = slices.DeleteFunc(p.actors, func(other *viewing) bool { return other == v })
 	}
 	maps.DeleteFunc(p.failing, func(o ownPlace, _ *pace.Backoff) bool { return o.actor == v && !v.shows(o.place) })

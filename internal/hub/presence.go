@@ -23,7 +23,7 @@ type Presence interface {
 type Stay interface {
 	// Do reports an activity that the client named, or its end if activity is "".
 	Do(activity string)
-	// Leave is called once, when the subscription ends. If the page polls, pause is how long it waits before it subscribes again.
+	// Leave is called once, when the subscription ends. pause is how long a page that polls or renews its socket may take to return.
 	Leave(pause time.Duration)
 }
 
@@ -32,7 +32,7 @@ var activityRate = pace.Limit{Every: 10 * time.Millisecond, Burst: 2 * wire.MaxS
 
 // MayFollow reports whether a page of the viewer in ctx could subscribe to an address. It asks Config.Subscribe and the policies.
 func (h *Hub) MayFollow(ctx context.Context, a actors.Address) bool {
-	_, err := h.access.follow(ctx, a)
+	_, _, err := h.access.beginCheck(ctx, a)
 	return err == nil
 }
 
@@ -56,7 +56,7 @@ func (p *page) leavePlace(s *scope) {
 	if s.stay == nil {
 		return
 	}
-	var pause time.Duration
+	pause := p.absence()
 	if t, ok := p.transport.(*poll); ok {
 		pause = time.Duration(t.pause.Load()) * time.Millisecond
 	}

@@ -96,8 +96,8 @@ func (p *page) earlier(s *scope) *topic.Record {
 	return nil
 }
 
-// suspend stops the updates of a page whose poll is about to be answered, and the answers to its lazy scopes. The poll would otherwise
-// report or remember HTML that it does not contain.
+// suspend stops the updates of a page whose poll is about to be answered or whose socket hands over, and the answers to its lazy scopes.
+// The hub would otherwise report or remember HTML that the page has not got.
 func (p *page) suspend() {
 	p.turn.Lock()
 	defer p.turn.Unlock()

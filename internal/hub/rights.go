@@ -27,7 +27,12 @@ func (p *page) inquire(v *viewing) inquiry { return inquiry{page: p, actor: v} }
 // allows reports whether the viewer may see a component or value.
 func (q *inquiry) allows(operation string) bool {
 	if !slices.Contains(q.asked, operation) {
-		err := q.page.hub.access.query(q.actor.ctx, q.check, q.actor.Topic.Actor, operation)
+		check := q.check
+		if check == nil {
+			check = new(rule.Check)
+		}
+		err := q.page.hub.access.query(q.actor.ctx, check, q.actor.Topic.Actor, operation)
+		q.page.noteCheck(check)
 		if errors.Is(err, actors.ErrUndecided) || q.page.ctx.Err() != nil {
 			q.undecided = true
 			return false

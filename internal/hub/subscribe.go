@@ -59,6 +59,10 @@ func (p *page) carryOut(cmd wire.Command) {
 		p.requestSync(cmd)
 	case "do":
 		p.reportActivity(cmd)
+	case "renew":
+		if !p.polls() {
+			p.handOver()
+		}
 	case "unsub":
 		p.turn.Lock()
 		defer p.turn.Unlock()
@@ -242,6 +246,9 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 			p.closeOutdated(r.token, target.Component)
 			return wire.Unknown
 		}
+		if component.Audience != wire.AllViewers {
+			p.notePrivate()
+		}
 		parts = append(parts, topic.Part{Target: target, Component: component, Language: r.token.Language})
 	}
 	// If another build wrote the parameters with other types, a renamed or added field would be zero, which often means "no filter".
@@ -299,15 +306,18 @@ func (p *page) targets() (n int) {
 func (p *page) authorize(r *request, parts []topic.Part) (refused bool, reason wire.Reason) {
 	v := r.scope.actor
 	latest := v.Topic.Latest()
-	ctx, err := p.hub.access.follow(p.ctx, r.token.Actor)
+	ctx, check, err := p.hub.access.beginCheck(p.ctx, r.token.Actor)
+	p.noteCheck(check)
 	if err != nil {
 		return true, refusalFor(err)
 	}
 	v.ctx = ctx
 	r.rights = p.inquire(v)
+	r.rights.check = check
 	for _, part := range parts {
 		refused = !r.rights.allows(part.Operation) || refused
 	}
+	r.rights.check = nil // later questions may be about a later view
 	if r.rights.undecided {
 		return true, wire.Undecided
 	}

@@ -68,7 +68,12 @@ func (p *page) answerSyncs() {
 		s.named = nil
 		p.turn.Unlock()
 		p.catchUp(shown)
-		p.replySynced(number)
+		p.turn.Lock()
+		lacksUpdates := p.isHandedOver() // the client asks again on its next socket
+		p.turn.Unlock()
+		if !lacksUpdates {
+			p.replySynced(number)
+		}
 	}
 }
 

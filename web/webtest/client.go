@@ -46,6 +46,8 @@ type connection struct {
 	waiting [][]byte // frames to be written
 	writing bool
 	texts   delta.Receiver // nil before the first update
+
+	isRenewing bool // the server has announced that it will close the socket
 }
 
 // transport carries frames.
@@ -157,6 +159,14 @@ func (c *client) lost(conn *connection, err error) time.Duration {
 	case closed.Code == wire.CloseVersion:
 		c.page.outdatedBy = closed.Reason
 		c.finish("outdated", "gone")
+	case closed.Code == websocket.StatusServiceRestart && conn.isRenewing: // no interruption, unless the next socket fails
+		for _, s := range c.scopes {
+			s.answered = false
+			if c.faults.hasLost {
+				setAttr(s.node, versionAttr, "") // the server has named that of frames which did not arrive
+			}
+		}
+		return 0
 	default:
 		c.showInterruption()
 	}
@@ -262,6 +272,9 @@ func (c *client) apply(f *wire.Frame) {
 		c.page.showStatus("connected")
 	case "synced":
 		c.synced = max(c.synced, f.Number)
+	case "renew": // a browser first opens its next socket, which takes no time here
+		c.conn.isRenewing = true
+		c.send(wire.Command{Type: "renew"})
 	case "ping":
 		c.send(wire.Command{Type: "pong"})
 	case "ok", "no", "behind":

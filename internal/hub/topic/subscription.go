@@ -25,7 +25,7 @@ type Subscription struct {
 
 	ended bool // the page was asked to subscribe again, or to give up
 
-	suspended   bool // it sends no updates, because its poll is being answered
+	suspended   bool // it sends no updates, because its connection is about to end
 	awaitsState bool // a scope was answered that the actor has no stored state
 }
 

@@ -115,12 +115,24 @@ func (ts *Topics) Subscribe(a actors.Address, p Page) *Subscription {
 	return s
 }
 
-// Leave ends the subscription. Nothing more is sent for it.
-func (s *Subscription) Leave() {
-	t, ts := s.Topic, s.Topic.topics
+// Leave ends the subscription. Nothing more is sent for it. If it was the last one, the topic stays current for the time keep, so that a
+// page which returns needs no read.
+func (s *Subscription) Leave(keep time.Duration) {
+	t := s.Topic
+	switch last := s.detach(); {
+	case last && keep > 0:
+		time.AfterFunc(keep, t.endIfUnused)
+	case last:
+		t.endIfUnused()
+	}
+}
+
+// endIfUnused removes a topic that has no subscriptions.
+func (t *Topic) endIfUnused() {
+	ts := t.topics
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	if last := s.detach(); !last {
+	if ts.all[t.Actor] != t || t.Pages() > 0 {
 		return
 	}
 	delete(ts.all, t.Actor)

@@ -1,5 +1,8 @@
 // The page's connection to the server. It opens with the first scope, closes after the last one, and reconnects by
 // itself. If WebSockets do not get through, poll.js replaces them with something that has the same methods.
+//
+// The server renews a socket regularly, so that the application's middleware sees the visitor again. The page then opens
+// the next socket while the old one still brings updates.
 
 import { backoff } from "./backoff.js";
 import { holdReload, noteBuild, reloadOnce } from "./deploy.js";
@@ -24,6 +27,8 @@ const GRACE = 1000; // ms of interruption that are not shown
 const VISITING = 30000;
 const LEAVING = 10000; // ms in which another page may replace this one, and no interruption is shown
 const LASTED = 10000; // ms after which the backoff starts from the beginning
+// ms after a renewal in which a scope may lack its answer. Another process may have to read it first, and a lazy one is slow.
+const RENEWING = { eager: 2000, lazy: 6000 };
 
 /** @type {Map<string, Subscriber>} the scopes in the page */
 const scopes = new Map();
@@ -31,6 +36,9 @@ const scopes = new Map();
 const asking = new Set();
 /** @type {Transport | undefined} */
 let socket;
+/** @type {{transport: Transport, hello?: string} | undefined} takes over when the server closes the socket to renew it */
+let successor;
+let renewedAt = -Infinity; // when the last one did
 let connectedAt = 0; // when the first frame of this connection came, or 0
 let heartbeat = 0; // ms
 let attempt = 0;
@@ -64,7 +72,10 @@ function showLater() {
 		graceTimer = undefined;
 		if (leaving || !wanted()) return;
 		if (!connectedAt) show(navigator.onLine ? "reconnecting" : "offline");
-		for (const scope of scopes.values()) scope.showInterruption();
+		for (const scope of scopes.values()) {
+			if (performance.now() - renewedAt >= RENEWING[scope.isLazy ? "lazy" : "eager"]) scope.showInterruption();
+			else if (!scope.answered && !scope.ended) interrupted();
+		}
 	}, GRACE);
 }
 
@@ -85,25 +96,7 @@ function connect() {
 	if (socket || !wanted()) return;
 	if ((dataset.lsStatus ?? "denied") === "denied") show("connecting");
 	try {
-		/** @type {Transport} */
-		const mine = new (chooseTransport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS);
-		socket = mine;
-		mine.binaryType = "arraybuffer";
-		const events = new Sequence();
-		// A connection that was given up may still deliver events: they are ignored.
-		mine.onopen = () => {
-			if (mine !== socket) return;
-			for (const scope of scopes.values()) if (!scope.ended) asking.add(scope);
-			ask();
-		};
-		mine.onmessage = ({ data }) =>
-			events.add(typeof data === "string" ? data : inflate(data), (text) => {
-				if (mine !== socket) return;
-				if (text === undefined) return lost();
-				receive(text);
-				if (asksForCompression && !canInflate) endCompression();
-			});
-		mine.onclose = (event) => events.add(event, ({ code, reason }) => mine === socket && lost(code, reason));
+		socket = open();
 		heartbeat = 10000; // until the server names it
 		keepAlive();
 	} catch {
@@ -111,18 +104,67 @@ function connect() {
 	}
 }
 
+/** Opens a connection. One that was given up may still deliver events, which are ignored. */
+function open() {
+	/** @type {Transport} */
+	const mine = new (chooseTransport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS);
+	mine.binaryType = "arraybuffer";
+	const events = new Sequence();
+	mine.onopen = () => mine === socket && subscribeAll();
+	mine.onmessage = ({ data }) =>
+		events.add(typeof data === "string" ? data : inflate(data), (text) => {
+			if (mine === successor?.transport) successor.hello ??= text;
+			else if (mine !== socket) return;
+			else if (text === undefined) return lost();
+			else receive(text);
+			if (asksForCompression && !canInflate) endCompression();
+			offerHandover();
+		});
+	mine.onclose = (event) =>
+		events.add(event, ({ code, reason }) => {
+			if (mine === successor?.transport) successor = undefined;
+			else if (mine === socket) lost(code, reason);
+		});
+	return mine;
+}
+
+function subscribeAll() {
+	for (const scope of scopes.values()) if (!scope.ended) asking.add(scope);
+	ask();
+}
+
+/** Asks the server to close the socket if its successor is ready, and nothing waits for an answer. */
+function offerHandover() {
+	if (!successor?.hello || synced < syncs) return;
+	if ([...scopes.values()].every((scope) => scope.answered || scope.ended)) send({ t: "renew" });
+}
+
+/** Continues on the successor. It uses no timer, because browsers delay those in hidden tabs. */
+function takeOver() {
+	const { transport, hello } = /** @type {NonNullable<typeof successor>} */ (successor);
+	successor = undefined;
+	drop();
+	socket = transport;
+	renewedAt = performance.now();
+	keepAlive();
+	interrupted();
+	if (transport.readyState === 1) subscribeAll();
+	if (hello) receive(hello);
+}
+
 function drop() {
 	clearTimeout(aliveTimer);
-	const old = socket;
-	socket = undefined;
+	const olds = [socket, successor?.transport];
+	socket = successor = undefined;
 	connectedAt = 0;
 	for (const scope of scopes.values()) scope.answered = false;
-	old?.close();
+	for (const old of olds) old?.close();
 }
 
 async function lost(code = 1006, reason = "") {
 	const early = !connectedAt;
 	if (!early && performance.now() - connectedAt >= LASTED) attempt = 0;
+	if (successor && code === 1012 && reason) return takeOver();
 	drop();
 	if (code === 4426) {
 		finish("outdated", "gone");
@@ -183,6 +225,7 @@ function receive(data) {
 		const current = scope?.n === frame.n && scope;
 		if (frame.t === "ping") send({ t: "pong" });
 		else if (frame.t === "hello") hello(frame);
+		else if (frame.t === "renew") successor ??= { transport: open() };
 		else if (frame.t === "synced") synced = frame.n;
 		else if (frame.t === "ok" && current) current.answer(frame);
 		else if (frame.t === "no" && current) current.refused(frame);

@@ -38,6 +38,7 @@
  * @property {string} instance that it shows
  * @property {string} ended "denied" or "gone" if it is not subscribed any more
  * @property {boolean} busy it is about to get or to apply HTML
+ * @property {boolean} isLazy
  * @property {boolean} isNamedInSync it is lazy, and a sync must wait for it all the same
  * @property {() => {s: string, token: string, v: string}} ask returns its part of a subscribe
  * @property {(frame: Answer) => void} answer

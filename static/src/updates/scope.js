@@ -279,6 +279,10 @@ export class Scope {
 		return waitingTargets(this).some((target) => reasonToDelay(target) !== "pending change");
 	}
 
+	get isLazy() {
+		return isLazy(this.element);
+	}
+
 	/** Reports whether the scope is lazy and takes part in a submit. Submits do not wait for other lazy scopes. */
 	get isNamedInSync() {
 		return isLazy(this.element) && allWithPortals(this.element, "form[aria-busy],[data-ls-pending]").length > 0;

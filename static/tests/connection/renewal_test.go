@@ -139,3 +139,32 @@ func TestFreshCopyOfThePageIsLoadedAgainAfterAnError(t *testing.T) {
 	}
 	p.Quiet()
 }
+
+// The page has no timers during the renewal, like a hidden tab whose browser delays them.
+func TestPageOpensItsNextSocketBeforeTheOldOneCloses(t *testing.T) {
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="a">1</b>`))
+	p := st.Visit()
+	old := st.Open()[0]
+	p.Eval(`window.events = []; addEventListener("lockstep:status", e => events.push(e.detail.status), true); window.setTimeout = () => 0`, nil)
+	st.Write(old, fixture.Frame{T: "renew"})
+	st.Await("the answer to renew", func() bool { return st.Count("renew") > 0 })
+	if open, subs := len(st.Open()), st.Count("sub"); open != 2 || subs != 1 {
+		t.Fatalf("%d sockets are open and have got %d subscribes, want 2 and 1", open, subs)
+	}
+	st.Write(old, fixture.Frame{T: "f", I: "A", R: "2", K: "a", H: `<b data-ls="a">2</b>`})
+	p.WaitText("b", "2")
+
+	first := st.All("sub")[0]
+	st.Write(old, fixture.Frame{T: "ok", N: first.N, S: first.S, I: "A", R: "2", V: "A@2", F: []fixture.Fragment{}})
+	_ = old.Close(1012, "1") // the subscribe below shows whether that has worked
+	st.Await("a subscribe on the next socket", func() bool { return st.Count("sub") == 2 })
+	if next := st.All("sub")[1]; next.Num != 2 || next.V != "A@2" {
+		t.Errorf("socket %d has got the version %q, want socket 2 and A@2", next.Num, next.V)
+	}
+	st.Live("A", "3", "a", `<b data-ls="a">3</b>`)
+	p.WaitText("b", "3")
+	if events := p.String(`events.join()`); events != "" || st.Sockets() != 2 {
+		t.Errorf("the page has announced %q, and has opened %d sockets", events, st.Sockets())
+	}
+	p.Quiet()
+}

@@ -1,0 +1,193 @@
+package webtest_test
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+type readerKey struct{}
+
+func readerOf(ctx context.Context) string {
+	name, _ := ctx.Value(readerKey{}).(string)
+	return name
+}
+
+func hasReader(ctx context.Context, _ string) error { return actors.AllowIf(readerOf(ctx) != "") }
+
+func paragraph(text string) templ.Component { return templ.Raw("<p>" + text + "</p>") }
+
+var (
+	sharedProse = views.Component1("shared_prose", prose, paragraph)
+	ownProse    = views.Component1("own_prose", prose, paragraph).PerViewer()
+	outerProse  = views.Component1("outer_prose", prose, func(string) templ.Component {
+		return templ.Join(templ.Raw("<div>"), sharedProse, templ.Raw("</div>"))
+	})
+)
+
+// diary is a site with one essay. Its middleware takes the reader from a field, as if from a session.
+type diary struct {
+	rules     []actors.Rule // default: hasReader
+	wrap      func(*actors.Policy)
+	config    web.Config
+	shows     templ.Component // default: sharedProse
+	mount     string
+	anonymous bool // it has no Identify
+
+	reader  atomic.Value
+	status  atomic.Int32 // with which the middleware answers, if it is not 0
+	sockets atomic.Int32
+	write   func(text string)
+}
+
+// open returns the page as Ann sees it.
+func (d *diary) open(t *testing.T, options ...webtest.Option) (*webtest.Visitor, *webtest.Page) {
+	if d.rules == nil {
+		d.rules = []actors.Rule{essays.Readers(hasReader)}
+	}
+	if d.shows == nil {
+		d.shows = sharedProse
+	}
+	policy := actors.Rules(d.rules...)
+	if d.wrap != nil {
+		d.wrap(&policy)
+	}
+	rt, ref := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{essays}, Policy: policy}), essays.Ref("diary")
+	d.write = func(text string) {
+		if _, err := rewrite.Ask(actors.AsServer(t.Context()), rt, ref, text); err != nil {
+			t.Fatal(err)
+		}
+	}
+	d.write("first")
+	if !d.anonymous {
+		d.config.Identify = func(r *http.Request) web.Identity { return web.Identity{Principal: readerOf(r.Context())} }
+	}
+	main, err := web.New(rt, d.config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	live := main
+	if d.mount != "" {
+		if live, err = main.At(d.mount, nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r := chi.NewRouter()
+	r.Use(d.middleware)
+	live.Mount(r)
+	r.Get("/", live.Page(func(r *http.Request) (templ.Component, error) {
+		return templ.Join(templ.Raw("<!doctype html><title>Diary of "+readerOf(r.Context())+"</title>"), views.Script(),
+			templ.Raw("<h1>Hello "+readerOf(r.Context())+"</h1>"), inObject(views.Object(ref), d.shows)), nil
+	}))
+	d.reader.Store("ann")
+	v := webtest.Serve(t, main, r).Visitor()
+	return v, v.Get("/", options...)
+}
+
+func inObject(object, content templ.Component) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		return object.Render(templ.WithChildren(ctx, content), w)
+	})
+}
+
+func (d *diary) middleware(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, "/socket") {
+			d.sockets.Add(1)
+		}
+		if status := d.status.Load(); status != 0 {
+			w.WriteHeader(int(status))
+			return
+		}
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), readerKey{}, d.reader.Load())))
+	})
+}
+
+func TestBlockedUserGetsNothingAfter30Seconds(t *testing.T) {
+	for name, options := range map[string][]webtest.Option{"socket": nil, "long polling": {webtest.LongPolling()}} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				d := &diary{anonymous: true}
+				v, _ := d.open(t, options...)
+				d.reader.Store("")
+				time.Sleep(30 * time.Second)
+				d.write("secret")
+				time.Sleep(time.Minute)
+				if strings.Contains(v.Received(), "secret") {
+					t.Error("the page has got what was written 30 seconds after the block")
+				}
+			})
+		})
+	}
+}
+
+func TestOnlyPrivatePagesAreRenewedEvery30Seconds(t *testing.T) {
+	public := []actors.Rule{essays.Public()}
+	guarded := []actors.Rule{essays.Public(), sharedProse.Readers(hasReader)}
+	passOn := []realtime.Middleware{func(next realtime.SubscribeFunc) realtime.SubscribeFunc { return next }}
+	wrap := func(p *actors.Policy) {
+		inner := p.Subscribe
+		p.Subscribe = func(ctx context.Context, r actors.Request) error { return inner(ctx, r) }
+	}
+	for name, c := range map[string]struct {
+		site      *diary
+		isRenewed bool
+	}{
+		"public":                          {&diary{anonymous: true, rules: public}, false},
+		"public, with an inner component": {&diary{anonymous: true, rules: public, shows: outerProse}, false},
+		"a principal":                     {&diary{rules: public}, true},
+		"a rule":                          {&diary{anonymous: true}, true},
+		"a rule of a component":           {&diary{anonymous: true, rules: guarded}, true},
+		"a rule of an inner component":    {&diary{anonymous: true, rules: guarded, shows: outerProse}, true},
+		"PerViewer":                       {&diary{anonymous: true, rules: public, shows: ownProse}, true},
+		"Subscribe":                       {&diary{anonymous: true, rules: public, config: web.Config{Subscribe: passOn}}, true},
+		"a function around public rules":  {&diary{anonymous: true, rules: public, wrap: wrap}, true},
+		"a policy of functions":           {&diary{anonymous: true, rules: []actors.Rule{actors.Otherwise(actors.InsecureAllowAll())}}, true},
+		"a longer Renew":                  {&diary{config: web.Config{Renew: time.Hour}}, false},
+		"a longer Renew, at a mount":      {&diary{config: web.Config{Renew: time.Hour}, mount: "/staff"}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c.site.open(t)
+				time.Sleep(time.Minute)
+				if n := c.site.sockets.Load(); c.isRenewed && n != 3 || !c.isRenewed && n != 1 {
+					t.Errorf("the page has opened %d sockets in a minute", n)
+				}
+			})
+		})
+	}
+}
+
+func TestRenewalShowsNoInterruptionAndBringsNoHTML(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := &diary{}
+		v, page := d.open(t)
+		d.write("second")
+		page.WaitText("p", "second")
+		for range 600 {
+			time.Sleep(100 * time.Millisecond)
+			if len(page.Find("[data-ls-status=connected]")) != 2 {
+				t.Fatalf("the page or its Object is not connected: %s", page.Find("html")[0].HTML())
+			}
+		}
+		if n := strings.Count(v.Received(), "second"); n != 1 || d.sockets.Load() != 3 {
+			t.Errorf("the text has arrived %d times on %d sockets, want once on three", n, d.sockets.Load())
+		}
+	})
+}
