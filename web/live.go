@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/executable"
+	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/hub"
 	"github.com/lockstep-go/lockstep/internal/mistake"
@@ -277,7 +278,7 @@ func (l *Live) makeHub() (err error) {
 	}
 	l.hub, err = hub.New(hub.Config{
 		Source: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
-		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
+		Identify: l.cfg.Identify, UserTag: form.UserTag, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
 		Subscribe: l.cfg.Subscribe, Origins: l.cfg.Origins, Logger: l.log,
 		Heartbeat: l.cfg.Heartbeat, WriteStall: l.cfg.WriteStall, Recheck: l.cfg.Recheck, Compare: compare,
 		Renew: l.cfg.Renew, Address: l.cfg.Address, Resyncs: l.cfg.Resyncs, Metrics: l.cfg.Metrics,
@@ -311,8 +312,8 @@ func (l *Live) Identify(r *http.Request) Identity { return l.cfg.Identify(r) }
 // the application has stored that a visitor signed out or lost a right. If it returns an error, other processes may not have
 // been notified: call it again.
 //
-// The pages connect again at once. If their identity has changed, they replace what is inside of a views.Object: put everything that only
-// this visitor may see there. Otherwise the policies are asked again, and what they refuse is emptied. If the
+// The pages connect again at once. A page whose user has signed out, or has been replaced by another, hides all of its content and loads
+// again. Otherwise the policies are asked again, and each views.Object that they refuse is hidden. If the
 // response sets another session cookie, send it first (http.ResponseController.Flush), because the pages connect with that cookie.
 func (l *Live) Revoke(ctx context.Context, what realtime.Revocation) error {
 	return l.hub.Revoke(ctx, what)

@@ -55,6 +55,8 @@ type Config struct {
 	Build string
 	// Identify returns who a request belongs to. Nil: all visitors are strangers.
 	Identify func(*http.Request) realtime.Identity
+	// UserTag returns what a page that was rendered for a principal has in data-ls-user. Nil: pages are not told their user.
+	UserTag func(principal string) string
 	// Address returns the network address of a visitor, to limit the connections of strangers. Nil: ClientAddress.
 	Address func(*http.Request) string
 	// ViewerContext returns the context that policies and per-viewer components get for the life of a connection, from the request that

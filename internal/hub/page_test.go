@@ -68,6 +68,7 @@ func (l *logged) count(text string) int { return strings.Count(l.String(), text)
 
 func config(w *testApp, log *logged) hub.Config {
 	return hub.Config{
+		Renew:  30 * time.Minute, // the pages of these tests do not reconnect
 		Source: w, Renderer: w, Sealer: sealer(), Build: "build-1",
 		Identify: func(r *http.Request) realtime.Identity {
 			return realtime.Identity{Principal: r.Header.Get("X-User"), Session: r.Header.Get("X-Session")}

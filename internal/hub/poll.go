@@ -2,6 +2,7 @@ package hub
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -71,7 +72,7 @@ func (l *limitedList[T]) UnmarshalJSON(text []byte) error {
 }
 
 // PollHandler serves long polls, for pages whose WebSocket does not get through. Mount it behind the application's middleware. HEAD
-// reports whether the hub serves. A poll is a request that lasts up to 25 seconds; when its http.Server shuts down, the hub ends it.
+// reports whether the hub serves, and names the user. A poll is a request that lasts up to 25 seconds; when its http.Server shuts down, the hub ends it.
 func (h *Hub) PollHandler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h.checkRunning()
@@ -79,6 +80,9 @@ func (h *Hub) PollHandler() http.Handler {
 		switch {
 		case r.Method == http.MethodHead && h.clients.isServing():
 			h.fallback.logRefusal(h.cfg.Logger, r)
+			if tag := h.cfg.UserTag; tag != nil {
+				w.Header().Set("Lockstep-User", cmp.Or(tag(h.cfg.Identify(r).Principal), "-")) // a proxy may drop an empty header
+			}
 			w.WriteHeader(http.StatusNoContent)
 		case r.Method == http.MethodHead:
 			w.Header().Set("Retry-After", "1")

@@ -12,6 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/realtime"
 )
 
+func renewsByDefault(c *hub.Config) { c.Renew = 0 }
+
 // untilAskedToRenew returns within a tenth of a second after the page has got "renew".
 func untilAskedToRenew(t *testing.T, p *page) {
 	t.Helper()
@@ -27,9 +29,10 @@ func TestRenewalSendsNoHTMLAgainAndReadsNothing(t *testing.T) {
 	for name, answers := range map[string]bool{"the client answers": true, "the client ignores the request": false} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, w *testApp) {
-				h := open(t, w)
+				h := open(t, w, renewsByDefault)
 				p := h.browse("alice")
 				p.get("s", cart("a"), tN, tGreeting)
+				p.subscribe("s")
 				untilAskedToRenew(t, p)
 				w.set(cart("a"), "n", 7)
 				time.Sleep(settled)
@@ -64,9 +67,10 @@ func TestRenewalSendsNoHTMLAgainAndReadsNothing(t *testing.T) {
 
 func TestCommitBetweenTwoSocketsArrives(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
-		h := open(t, w)
+		h := open(t, w, renewsByDefault)
 		p := h.browse("alice")
 		p.get("s", cart("a"), tN, tGreeting)
+		p.subscribe("s")
 		<-p.done
 		w.set(cart("a"), "n", 7)
 		h.attach(p, p.session).subscribe("s")
@@ -77,7 +81,7 @@ func TestCommitBetweenTwoSocketsArrives(t *testing.T) {
 
 func TestLimitsAdmitTheSuccessorOfASocket(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
-		h := open(t, w, func(c *hub.Config) { c.MaxConns, c.MaxConnsEach = 1, 1 })
+		h := open(t, w, renewsByDefault, func(c *hub.Config) { c.MaxConns, c.MaxConnsEach = 1, 1 })
 		untilAskedToRenew(t, h.browse("alice"))
 		successor := h.browse("alice")
 		synctest.Wait()
@@ -92,9 +96,10 @@ func TestLimitsAdmitTheSuccessorOfASocket(t *testing.T) {
 func TestPageThatReadsNothingIsRenewedInTimeAndLeavesNothingBehind(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
 		var metrics figures
-		h := open(t, w, func(c *hub.Config) { c.Heartbeat, c.WriteStall, c.Metrics = -1, -1, &metrics })
+		h := open(t, w, renewsByDefault, func(c *hub.Config) { c.Heartbeat, c.WriteStall, c.Metrics = -1, -1, &metrics })
 		p := h.browse("alice")
 		p.get("s", cart("a"), tN)
+		p.subscribe("s")
 		p.stopReading()
 		for n := range 3 {
 			w.set(cart("a"), "n", n+1)

@@ -200,7 +200,7 @@ func TestC4_SignOutReachesOtherTabs(t *testing.T) {
 		write("private", "more of the diary")
 		write("public", "news")
 		public.WaitText("p", "news")
-		private.Wait("[data-ls-status=gone]") // a new GET of the page is refused
+		private.WaitText("body", "") // a new GET of the page is refused
 		time.Sleep(time.Minute)
 		if public.Status() != "connected" {
 			t.Errorf("the public page is %q", public.Status())

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"net/http"
 	"slices"
 	"strconv"
 	"sync"
@@ -156,6 +157,7 @@ func (c *client) lost(conn *connection, err error) time.Duration {
 	switch {
 	case errors.Is(err, errDenied):
 		c.finish("denied", "denied")
+		c.checkAccess()
 	case closed.Code == wire.CloseVersion:
 		c.page.outdatedBy = closed.Reason
 		c.finish("outdated", "gone")
@@ -455,16 +457,15 @@ func (c *client) renew(s *scope) {
 		return
 	}
 	c.renewing = true
-	address := c.page.address.String()
 	c.work.Go(func() {
-		text, _, err := c.page.visitor.get(c.ctx, c.page.visitor.direct, address, inBackground)
+		fresh := c.fetchCopy()
 		c.page.mu.Lock()
 		defer c.page.mu.Unlock()
 		c.renewing = false
 		for _, s := range c.scopes {
-			if s.stale {
+			if s.stale && c.over == "" {
 				s.stale = false
-				s.takeFrom(text, err)
+				s.takeFrom(fresh)
 			}
 		}
 		c.settle()
@@ -472,14 +473,17 @@ func (c *client) renew(s *scope) {
 }
 
 // takeFrom replaces the scope by that of a fresh copy of the page which has the most similar targets. A copy in another language has none.
-func (s *scope) takeFrom(text string, err error) {
-	if refused, ok := errors.AsType[*badStatus](err); err != nil && (!ok || refused.code >= 500) {
+func (s *scope) takeFrom(from pageCopy) {
+	var fresh *html.Node
+	switch {
+	case from.hasFailed():
 		s.refuse(&wire.Frame{Reason: wire.Failed, Retry: true})
 		return
-	}
-	var fresh *html.Node
-	if err == nil {
-		doc := parsePage(text)
+	case mustSignIn(from.status):
+		s.end("denied")
+		return
+	case from.status == http.StatusOK:
+		doc := parsePage(from.text)
 		if own := languageOf(s.client.page.doc); own == "" || own == languageOf(doc) {
 			fresh = mostSimilar(s.node, elements(doc, isScope))
 		}

@@ -55,8 +55,8 @@ func TestR33_LargeSharedValuesArrive(t *testing.T) {
 	})
 }
 
-// C4: if a viewer loses the right to an actor, the page keeps what it showed, becomes denied, and receives nothing more.
-func TestC4_PageKeepsWhatItShowedWhenARightIsWithdrawn(t *testing.T) {
+// C4: if a viewer loses the right to an actor, the page hides what it showed, becomes denied, and receives nothing more.
+func TestC4_PageHidesWhatItShowedWhenARightIsWithdrawn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var withdrawn atomic.Bool
 		policy := actors.InsecureAllowAll()
@@ -81,8 +81,8 @@ func TestC4_PageKeepsWhatItShowedWhenARightIsWithdrawn(t *testing.T) {
 		page.Wait("[data-ls-status=denied]")
 		write("secret")
 		time.Sleep(5 * time.Minute)
-		if text := page.Text("p"); text != "allowed" {
-			t.Errorf("the page shows %q, want what it showed before", text)
+		if html := page.Find("body")[0].HTML(); strings.Contains(html, "allowed") || strings.Contains(html, "secret") {
+			t.Errorf("the page still has the essay: %s", html)
 		}
 	})
 }

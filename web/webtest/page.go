@@ -232,9 +232,12 @@ func (p *Page) disconnect() {
 	}
 }
 
-// Reload loads the page again.
+// Reload loads the page again. A page that is hidden because its user has gone keeps its entries as drafts for that user.
 func (p *Page) Reload() {
 	p.t.Helper()
+	if p.isWithdrawn() {
+		p.keepDrafts()
+	}
 	p.Goto(p.URL())
 }
 
@@ -284,10 +287,19 @@ func (p *Page) backoff(n int) time.Duration {
 }
 
 // Element is a copy of an element of a page.
-type Element struct{ node *html.Node }
+type Element struct {
+	node       *html.Node
+	isWithheld bool
+}
 
-// Text returns the text that the element shows, with white space collapsed.
-func (e Element) Text() string { return visibleText(e.node) }
+// Text returns the text that the element shows, with white space collapsed. A denied views.Object shows none, and neither does the body
+// of a page whose user has gone.
+func (e Element) Text() string {
+	if e.isWithheld {
+		return ""
+	}
+	return permittedText(e.node)
+}
 
 // Attr returns the value of an attribute, or "".
 func (e Element) Attr(name string) string { return attr(e.node, name) }
@@ -302,12 +314,13 @@ func (p *Page) Find(css string) []Element {
 	defer p.mu.Unlock()
 	var found []Element
 	for _, n := range p.find(css) {
+		withheld := isWithheld(n)
 		n = clone(n)
 		for e := range n.Descendants() {
 			removeAttr(e, shownAttr)
 		}
 		removeAttr(n, shownAttr)
-		found = append(found, Element{n})
+		found = append(found, Element{n, withheld})
 	}
 	return found
 }
@@ -335,7 +348,7 @@ func (p *Page) Text(css string) string {
 func (p *Page) Data(name string) json.RawMessage {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, n := range elements(p.doc, func(n *html.Node) bool { return has(n, dataAttr) && attr(n, dataAttr) == name }) {
+	for _, n := range elements(p.doc, func(n *html.Node) bool { return has(n, dataAttr) && attr(n, dataAttr) == name && !isWithheld(n) }) {
 		return json.RawMessage(content(n))
 	}
 	return nil
@@ -349,7 +362,7 @@ func (p *Page) WaitText(css, want string) {
 		if len(found) == 0 {
 			return "nothing matches " + css
 		}
-		if got := visibleText(found[0]); got != want {
+		if got := permittedText(found[0]); got != want {
 			return fmt.Sprintf("%s shows %q, want %q", css, got, want)
 		}
 		return ""
@@ -386,7 +399,7 @@ func (p *Page) Updates() int {
 }
 
 // waitUntil waits until missing returns "". It is called with the lock held, after each change. Meanwhile a page that is outdated
-// loads again, once for each reason, as it does in a browser.
+// or hidden loads again, once for each reason, as it does in a browser.
 func (p *Page) waitUntil(missing func() string) {
 	p.t.Helper()
 	deadline := time.NewTimer(patience)
@@ -402,8 +415,12 @@ func (p *Page) waitUntil(missing func() string) {
 			return
 		}
 		if p.takeReload() {
-			p.keepDrafts()
-			p.Reload()
+			if p.isWithdrawn() {
+				p.reloadHidden()
+			} else {
+				p.keepDrafts()
+				p.Reload()
+			}
 			continue
 		}
 		select {

@@ -31,11 +31,11 @@ func readerOf(ctx context.Context) string {
 
 func hasReader(ctx context.Context, _ string) error { return actors.AllowIf(readerOf(ctx) != "") }
 
-func paragraph(text string) templ.Component { return templ.Raw("<p>" + text + "</p>") }
+func inParagraph(text string) templ.Component { return templ.Raw("<p>" + text + "</p>") }
 
 var (
-	sharedProse = views.Component1("shared_prose", prose, paragraph)
-	ownProse    = views.Component1("own_prose", prose, paragraph).PerViewer()
+	sharedProse = views.Component1("shared_prose", prose, inParagraph)
+	ownProse    = views.Component1("own_prose", prose, inParagraph).PerViewer()
 	outerProse  = views.Component1("outer_prose", prose, func(string) templ.Component {
 		return templ.Join(templ.Raw("<div>"), sharedProse, templ.Raw("</div>"))
 	})
@@ -50,7 +50,7 @@ type diary struct {
 	mount     string
 	anonymous bool // it has no Identify
 
-	reader  atomic.Value
+	reader  atomic.Value // "" after a sign-out
 	status  atomic.Int32 // with which the middleware answers, if it is not 0
 	sockets atomic.Int32
 	write   func(text string)
@@ -188,6 +188,50 @@ func TestRenewalShowsNoInterruptionAndBringsNoHTML(t *testing.T) {
 		}
 		if n := strings.Count(v.Received(), "second"); n != 1 || d.sockets.Load() != 3 {
 			t.Errorf("the text has arrived %d times on %d sockets, want once on three", n, d.sockets.Load())
+		}
+	})
+}
+
+func TestPageIsHiddenWhenItsUserHasGone(t *testing.T) {
+	for name, c := range map[string]struct {
+		site   *diary
+		reader string
+		status int32
+		next   string // the heading after the page has loaded again
+	}{
+		"a sign-out":                          {site: &diary{}},
+		"another user":                        {site: &diary{}, reader: "ben", next: "Hello ben"},
+		"public Objects":                      {site: &diary{rules: []actors.Rule{essays.Public()}}, next: "Hello"},
+		"middleware that refuses":             {site: &diary{}, status: http.StatusUnauthorized},
+		"the same in a site without Identify": {site: &diary{anonymous: true}, status: http.StatusSeeOther},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				_, page := c.site.open(t)
+				c.site.reader.Store(c.reader)
+				c.site.status.Store(c.status)
+				time.Sleep(30 * time.Second)
+				if body, title := page.Text("body"), page.Text("title"); body != "" || title != "Your access to this page has ended." {
+					t.Fatalf("the page shows %q with the title %q", body, title)
+				}
+				if c.next != "" {
+					page.WaitText("h1", c.next)
+				}
+			})
+		})
+	}
+}
+
+func TestOutageHidesNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := &diary{}
+		_, page := d.open(t)
+		for _, status := range []int32{500, 502, 503, 404, 429, 0} {
+			d.status.Store(status)
+			time.Sleep(time.Minute)
+			if got := page.Text("body"); got != "Hello annfirst" {
+				t.Fatalf("while the site answers %d, the page shows %q", status, got)
+			}
 		}
 	})
 }

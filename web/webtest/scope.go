@@ -111,10 +111,10 @@ func (s *scope) refuse(f *wire.Frame) {
 		}
 		s.after(after, s.ask)
 	case f.Reason == wire.Limit:
-		s.end("denied")
+		s.end("behind")
 		s.after(time.Minute, s.ask)
 	case f.Reason == wire.Denied:
-		s.end("denied")
+		s.deny()
 	default:
 		s.end("gone")
 	}

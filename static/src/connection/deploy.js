@@ -1,12 +1,13 @@
-// What a page does when its server has another build or another version of the protocol.
+// Reloads a page when its server has another build or another version of the protocol, or when it has lost its visitor.
 
 import { QUOTES } from "../page/alerts.js";
 import { announce } from "../page/events.js";
 
 const READING = 10000; // ms for which a reload waits after the answer to a submit
+const NOTICE = 5000; // ms for which a hidden page shows why
 
 /** Reports whether the page contains entries that a reload would lose. */
-let hasUnsaved = () => false;
+export let hasUnsaved = () => false;
 let build = ""; // of the server
 let unread = 0; // pages that may be loading, and flash messages that the user may be reading
 
@@ -41,6 +42,18 @@ function onAccepted(event) {
 const isOccupied = () =>
 	unread > 0 || !!document.querySelector(`form[data-ls-form][aria-busy],[data-ls-loading],[data-ls-resend],${QUOTES}`);
 
+const isAllowed = () => announce(document, "reload", {}, { cancelable: true });
+
+/** Reloads a hidden page when that loses nothing. A page that a reload has brought stays, so there is no loop. */
+export function reloadSoon() {
+	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+	if (!load || load.type === "reload") return;
+	setTimeout(() => {
+		if (hasUnsaved() || isOccupied()) reloadSoon();
+		else if (isAllowed()) location.reload();
+	}, NOTICE);
+}
+
 /**
  * Reloads the page when that loses nothing, unless it has done so for this version of the server. The server's own
  * reload.js decides when. The promise is rejected if that cannot be loaded.
@@ -49,6 +62,5 @@ const isOccupied = () =>
 export async function reloadOnce(version) {
 	addEventListener("lockstep:accepted", onAccepted, true);
 	const { reloadFor } = await import("./reload.js");
-	const isAllowed = () => announce(document, "reload", {}, { cancelable: true });
 	reloadFor(version, () => hasUnsaved() || isOccupied(), isAllowed);
 }

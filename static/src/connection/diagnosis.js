@@ -31,6 +31,10 @@ export const probe = (base, headers) =>
 		signal: AbortSignal.timeout(TIMEOUT),
 	}).catch(() => undefined);
 
+/** Reports whether an answer refuses the visitor or leads elsewhere. @param {Response} [response] */
+export const asksToSignIn = (response) =>
+	response?.type === "opaqueredirect" || response?.status === 401 || response?.status === 403;
+
 /**
  * Returns why a connection has ended before its first frame.
  * @param {URL} base where the server is mounted
@@ -42,7 +46,7 @@ export async function diagnose(base) {
 	refusal = 0;
 	const response = await probe(base, headers);
 	if (!response) return "unknown";
-	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return "denied";
+	if (asksToSignIn(response)) return "denied";
 	if (!response.ok || ++failures < BLOCKED) return "unknown";
 	failures = 0;
 	return "blocked";

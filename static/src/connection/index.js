@@ -1,5 +1,7 @@
-// The connection to the server: the socket or long polling, the status of the page, and what happens after a deploy.
+// The connection to the server: the socket or long polling, the status of the page, and what happens after a deploy
+// or a sign-out.
 
+import { watchAccess } from "./access.js";
 import { protectEntries } from "./deploy.js";
 import { watchNotice } from "./notice.js";
 import { watchPage } from "./socket.js";
@@ -8,5 +10,6 @@ import { watchPage } from "./socket.js";
 export function startConnection(hasUnsaved) {
 	watchPage();
 	watchNotice();
+	watchAccess();
 	protectEntries(hasUnsaved);
 }

@@ -5,6 +5,7 @@ import { MESSAGES } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { translate } from "../page/translate.js";
+import { hasUnsaved } from "./deploy.js";
 
 /** Texts by status. `data-ls-text-STATUS` on the html element replaces one. */
 const TEXTS = new Map([
@@ -12,8 +13,11 @@ const TEXTS = new Map([
 	["offline", () => translate("You are offline. This page may be out of date.")],
 	["waiting", () => translate("Waiting for the server. The page will load as soon as it answers.")],
 	["denied", () => translate("Your access to this page has ended.")],
+	["signed-out", () => translate("You are no longer signed in.")],
+	["other-user", () => translate("Another user has signed in.")],
+	["entries", () => translate("To get your unsent entries back, reload and sign in as the same user.")],
 	["outdated", () => translate("There is a new version of this page.")],
-	["part", () => translate("A part of this page no longer gets updates.")],
+	["part", () => describePart()],
 	["behind", () => translate("A part of this page is out of date.")],
 	["reload", () => translate("Reload")],
 ]);
@@ -23,6 +27,17 @@ const statuses = new Map();
 /** @type {HTMLElement | undefined} */
 let region;
 let isWaiting = false; // the user has asked for a page that the server has not delivered
+let end = ""; // the text of a hidden page
+let message = ""; // that the notice has, or is about to get
+
+/** Returns the statuses of the page and of the scopes in it. */
+const statusesShown = () =>
+	new Set([...statuses].filter(([node]) => dom(node).isConnected).map(([, status]) => status));
+
+const describePart = () =>
+	statusesShown().has("denied")
+		? translate("A part of this page is hidden, because your access to it has ended.")
+		: translate("A part of this page no longer gets updates.");
 
 /** @param {string} status */
 const text = (status) => document.documentElement.getAttribute(`data-ls-text-${status}`) ?? TEXTS.get(status)?.() ?? "";
@@ -47,6 +62,17 @@ export function forgetStatus(scope) {
 	showNotice();
 }
 
+/**
+ * Shows why the page is hidden. No listener can prevent that, because the window would be empty.
+ * @param {string} reason the key of a text, or ""
+ * @returns {string} a title for the window
+ */
+export function showEnd(reason) {
+	end = ["denied", reason, hasUnsaved() ? "entries" : ""].map(text).filter(Boolean).join(" ");
+	showNotice();
+	return text("denied");
+}
+
 export const isWaitingShown = () => isWaiting;
 
 /** Shows or ends the notice that a visit waits for the server. @param {boolean} waits */
@@ -58,10 +84,11 @@ export function showWaiting(waits) {
 
 /** Returns the key of the text that a visit needs, or else the status of the page, or else those of its scopes, or "". */
 function chooseNotice() {
+	if (end) return "denied";
 	if (isWaiting) return "waiting";
 	const ofPage = statuses.get(document) ?? "";
 	if (TEXTS.has(ofPage)) return ofPage;
-	const shown = new Set([...statuses].filter(([node]) => dom(node).isConnected).map(([, status]) => status));
+	const shown = statusesShown();
 	if (shown.has("denied") || shown.has("gone")) return "part";
 	// Without a connection the scopes are reconnecting too, and the application may show that itself.
 	return shown.has("behind") || (ofPage === "connected" && shown.has("reconnecting")) ? "behind" : "";
@@ -69,6 +96,7 @@ function chooseNotice() {
 
 /** Returns the parent of the notice. The link of a visit that waits can be in any modal dialog, which covers the body. */
 function findPlace() {
+	if (end) return document.documentElement; // the body is hidden
 	const dialog = isWaiting ? [...document.querySelectorAll("dialog:modal")].at(-1) : undefined;
 	return (dialog ?? document).querySelector(MESSAGES) ?? dialog ?? document.body;
 }
@@ -83,12 +111,14 @@ function showNotice() {
 	}
 	const place = findPlace();
 	if (region.parentNode !== place) place.append(region);
-	if (region.dataset.status === now) return;
+	const wanted = end || text(now);
+	if (region.dataset.status === now && message === wanted) return;
 	region.dataset.status = now;
+	message = wanted;
 	region.replaceChildren();
 	if (!now) return;
 	const box = document.createElement("p");
-	box.append(text(now));
+	box.append(wanted);
 	if (!/reconnecting|offline|waiting/.test(now)) {
 		const button = document.createElement("button");
 		button.type = "button";
@@ -97,7 +127,7 @@ function showNotice() {
 		box.append(button);
 	}
 	// Screen readers announce what changes in a region that they already know.
-	setTimeout(() => region?.dataset.status === now && region.replaceChildren(box), 100);
+	setTimeout(() => region?.dataset.status === now && message === wanted && region.replaceChildren(box), 100);
 }
 
 /** Called once. */

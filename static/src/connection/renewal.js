@@ -1,8 +1,8 @@
 // A fresh copy of the page, for scopes whose token the server no longer accepts.
 
 import { urlNow } from "../page/address.js";
-import { parsePage } from "../page/html.js";
 import { languageOf } from "../page/language.js";
+import { buildOf, fetchCopy } from "./access.js";
 import { reloadOnce } from "./deploy.js";
 
 const KEPT = 1000; // ms for which the copy serves further scopes; later ones may need tokens of another key
@@ -19,19 +19,11 @@ let copy;
 let askers = new Set();
 let address = ""; // of the copy; a visit changes that of the page
 
-/** @param {Document} page @returns {string} the build that has rendered it, or "" if it has no client */
-const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAttribute("content") ?? "";
-
 /** @param {boolean} withLazy the copy waits for lazy Objects @returns {Promise<Copy | null>} */
 async function loadCopy(withLazy) {
-	/** @type {Record<string, string>} */
-	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
-	if (withLazy) headers["Lockstep-Form"] = "*";
-	const response = await fetch(urlNow().href, { headers, cache: "no-store", redirect: "manual" });
-	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
-	if (response.status >= 500) throw new Error(response.statusText);
-	if (!response.ok) return { scopes: [] };
-	const page = parsePage(await response.text());
+	const page = await fetchCopy(withLazy ? { "Lockstep-Form": "*" } : {});
+	if (page === "denied") return null;
+	if (page === "gone") return { scopes: [] };
 	const [own, other] = [document, page].map(languageOf);
 	const build = buildOf(page);
 	return {

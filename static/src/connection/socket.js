@@ -87,6 +87,9 @@ const wanted = () => !over && !away && [...scopes.values()].some((scope) => !sco
 /** Reports whether the page has a connection. The client can take a heartbeat to notice its loss. */
 export const isConnected = () => connectedAt > 0;
 
+/** Reports whether the application has refused the page's connection, or the page itself. */
+export const wasTurnedAway = () => over === "denied";
+
 /** Asks whether the server is there. It needs no connection. */
 export const probeServer = () => probe(base);
 
@@ -189,8 +192,9 @@ async function lost(code = 1006, reason = "") {
 export const reconnect = () => connectedAt && lost(1012);
 
 /** @param {string} status of the page @param {string} ofScopes */
-function finish(status, ofScopes) {
+export function finish(status, ofScopes) {
 	over = ofScopes;
+	drop();
 	setTimeout(() => {
 		for (const scope of scopes.values()) scope.end(over);
 		show(status);

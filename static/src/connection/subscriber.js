@@ -36,7 +36,7 @@
  * @property {number} n the number of its newest subscribe, which the connection sets
  * @property {boolean} answered on this connection; the connection clears it
  * @property {string} instance that it shows
- * @property {string} ended "denied" or "gone" if it is not subscribed any more
+ * @property {string} ended its status if it is not subscribed any more
  * @property {boolean} busy it is about to get or to apply HTML
  * @property {boolean} isLazy
  * @property {boolean} isNamedInSync it is lazy, and a sync must wait for it all the same

@@ -8,6 +8,7 @@ import { SCOPE, attribute, parse } from "../page/html.js";
 import { delayUpdates, dropUpdates, reasonToDelay, untilFree, waitingTargets, waitingUpdates } from "./waiting.js";
 import { morph, same } from "./morph.js";
 import {
+	hasEntries,
 	hasEntriesOfUser,
 	isLazy,
 	isWithdrawn,
@@ -22,6 +23,7 @@ import {
 import { patchList } from "./list_changes.js";
 import { copyScopeAttributes, keepNewer, PAUSED } from "./nested.js";
 import { inScope, scopeOf } from "./places.js";
+import { checkAccess } from "../connection/access.js";
 import { expand } from "../connection/difference.js";
 import { findScope } from "../connection/renewal.js";
 import { announceStatus, forgetStatus } from "../connection/notice.js";
@@ -153,7 +155,7 @@ export class Scope {
 	s = `s${++count}`; // its name in frames
 	n = 0; // the number of its newest subscribe
 	answered = false; // on this connection
-	ended = ""; // "denied" or "gone": it is not subscribed any more
+	ended = ""; // its status if it is not subscribed any more
 	/** @type {Set<string>} targets whose element another script removed */
 	lost = new Set();
 	instance = "";
@@ -170,6 +172,9 @@ export class Scope {
 	#renewed = false; // its token comes from a fresh copy of the page, and was not accepted yet
 	#tries = 0;
 	#wasRefused = false;
+	#hadContent = false; // an answer has brought HTML
+	/** @type {HTMLElement[]} */
+	#hiddenPortals = [];
 	#wasVisible = false; // a lazy scope has come into view
 	/** @type {Failure | undefined} why a lazy scope has no content */
 	#failure;
@@ -307,8 +312,27 @@ export class Scope {
 		this.#status = status;
 		if (before === status) return;
 		dom(this.element).setAttribute(STATUS, status);
+		this.#hidePortals(status === "denied");
 		const matters = /denied|gone|behind|reconnecting/.test(before + status);
 		announceStatus(this.element, status, matters && !placeholderOf(this.element)); // a placeholder shows it itself
+	}
+
+	/** Hides or shows what scripts have moved out of the scope, which lockstep.css cannot select. @param {boolean} hides */
+	#hidePortals(hides) {
+		for (const portal of this.#hiddenPortals.splice(0)) portal.style.removeProperty("display");
+		if (!hides) return;
+		this.#hiddenPortals = allWithPortals(this.element, "*").filter((part) => !dom(this.element).contains(part));
+		for (const portal of this.#hiddenPortals) portal.style.setProperty("display", "none", "important");
+	}
+
+	/** Removes the content of a denied scope, unless the user has entered something there. A placeholder stays. */
+	#empty() {
+		if (hasEntries(this.element) || (!this.#hadContent && placeholderOf(this.element))) return;
+		const shell = dom(baseOf(this.element) ?? this.element).cloneNode(false);
+		copyScopeAttributes(this.element, shell);
+		change(() => this.#morph(this.element, shell));
+		this.version = "";
+		if (revisions.has(this.element)) revisions.set(this.element, -1n); // any HTML is newer
 	}
 
 	/** Shows an interruption that has lasted for a while. */
@@ -329,13 +353,14 @@ export class Scope {
 		this.#showProgress();
 	}
 
-	/** @param {string} status @param {Failure} [failure] */
-	end(status, failure = status === "denied" ? "denied" : "failed") {
+	/** @param {string} status */
+	end(status) {
 		this.ended = status;
 		this.answered = false;
-		this.#fail(failure);
+		this.#fail(status === "denied" ? "denied" : "failed");
 		this.#show(status);
 		idle();
+		if (status === "denied") checkAccess(); // the cause can be a sign-out, which ends the whole page
 	}
 
 	/** @param {Refusal} frame */
@@ -351,13 +376,13 @@ export class Scope {
 		} else if (retry) {
 			if (reason !== "later") this.#fail("failed");
 			this.#later((after || Math.min(30000, 500 * 2 ** this.#tries++)) * spread);
-		} else {
-			this.end(
-				reason === "denied" || reason === "limit" ? "denied" : "gone",
-				reason === "denied" ? "denied" : "failed",
-			);
-			if (reason === "limit") this.#later(60000);
-		}
+		} else if (reason === "limit") {
+			this.end("behind");
+			this.#later(60000);
+		} else if (reason === "denied") {
+			this.end("denied");
+			this.#empty();
+		} else this.end("gone");
 	}
 
 	/** Subscribes or reconnects after a while. @param {number} wait @param {(scope: Scope) => void} run */
@@ -401,6 +426,7 @@ export class Scope {
 		for (const place of inScope(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
 		this.instance = i;
 		this.answered = true;
+		this.#hadContent ||= f.length > 0;
 		this.#reset(!f[0]); // a poll names the version that the scope shows after the updates that wait
 		if (token) {
 			this.#token = token;

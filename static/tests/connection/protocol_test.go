@@ -107,7 +107,7 @@ func TestR14_ClientReactsToEachReason(t *testing.T) {
 			status, asks, loads := r.Client, 1, 1
 			switch r.Client {
 			case "limit":
-				status, asks = "denied", 2
+				status, asks = "behind", 2
 			case "page":
 				status, asks, loads = "connecting", 2, 2
 			case "again":

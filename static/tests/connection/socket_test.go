@@ -64,7 +64,7 @@ func TestR13_ClientReconnectsWithinTheTimeThatTheServerNames(t *testing.T) {
 }
 
 func TestR14_RefusedScopesAreNotSubscribedAgain(t *testing.T) {
-	reasons := map[string]string{"bad_token": "gone", "denied": "denied", "limit": "denied", "bad_request": "gone", "of_a_later_version": "gone"}
+	reasons := map[string]string{"bad_token": "gone", "denied": "denied", "limit": "behind", "bad_request": "gone", "of_a_later_version": "gone"}
 	var body strings.Builder
 	for reason := range reasons {
 		body.WriteString(fixture.Scope(reason, "1", `<b data-ls="`+reason+`">1</b>`))
@@ -388,7 +388,7 @@ func TestR25_ReconnectKeepsEntriesAndScrollPosition(t *testing.T) {
 	p.Quiet()
 }
 
-// A scope that loses its permission keeps what it shows, and gets nothing that other scopes of the actor get.
+// A scope that loses its permission loses what it shows, and gets nothing that other scopes of the actor get.
 func TestR14_DeniedScopeGetsNoUpdates(t *testing.T) {
 	st := fixture.NewStub(t, `<p>`+fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+`</p>`+fixture.Scope("A", "1", `<i data-ls="k">1</i>`))
 	p := st.Visit()
@@ -396,7 +396,7 @@ func TestR14_DeniedScopeGetsNoUpdates(t *testing.T) {
 	st.Send(fixture.Frame{T: "no", N: subs[0].N, S: subs[0].S, Reason: "denied"})
 	st.Live("A", "2", "k", `<i data-ls="k">secret</i>`)
 	p.WaitText("i", "secret")
-	if got := p.Text("p") + " " + p.String(fixture.ScopeStatuses); got != "1 denied,connected" {
+	if got := p.Text("p") + " " + p.String(fixture.ScopeStatuses); got != " denied,connected" {
 		t.Errorf("the scopes: %s", got)
 	}
 	st.Send(fixture.Frame{T: "no", N: subs[1].N, S: subs[1].S, Reason: "denied"})
