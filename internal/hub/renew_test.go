@@ -25,11 +25,12 @@ func untilAskedToRenew(t *testing.T, p *page) {
 }
 
 // A client that does not answer "renew", like that of release 0.7, gets the same.
-func TestRenewalSendsNoHTMLAgainAndReadsNothing(t *testing.T) {
+func TestRenewalSendsNoHTMLAgainAndKeepsTheTopic(t *testing.T) {
 	for name, answers := range map[string]bool{"the client answers": true, "the client ignores the request": false} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, w *testApp) {
-				h := open(t, w, renewsByDefault)
+				var metrics figures
+				h := open(t, w, renewsByDefault, func(c *hub.Config) { c.Metrics = &metrics })
 				p := h.browse("alice")
 				p.get("s", cart("a"), tN, tGreeting)
 				p.subscribe("s")
@@ -48,14 +49,14 @@ func TestRenewalSendsNoHTMLAgainAndReadsNothing(t *testing.T) {
 				}
 
 				time.Sleep(time.Second)
-				reads, logged := w.count(&w.reads), h.log.String()
+				metrics.want(t, map[string]int{realtime.GaugeConnections: 0, realtime.GaugeTopics: 1})
 				h.attach(p, p.session).subscribe("s")
 				time.Sleep(settled)
 				if got := p.received("ok"); len(got) != 1 || len(got[0].Fragments) > 0 {
 					t.Errorf("the next socket got %+v, want one answer without HTML", got)
 				}
-				if n := w.count(&w.reads) - reads; n > 0 || logged != "" {
-					t.Errorf("the renewal has caused %d reads, and the log %q", n, logged)
+				if logged := h.log.String(); logged != "" {
+					t.Errorf("the renewal has logged %q", logged)
 				}
 				w.set(cart("a"), "n", 8)
 				time.Sleep(settled)

@@ -116,7 +116,7 @@ func (ts *Topics) Subscribe(a actors.Address, p Page) *Subscription {
 }
 
 // Leave ends the subscription. Nothing more is sent for it. If it was the last one, the topic stays current for the time keep, so that a
-// page which returns needs no read.
+// live query need not be read for a page that returns.
 func (s *Subscription) Leave(keep time.Duration) {
 	t := s.Topic
 	switch last := s.detach(); {
