@@ -52,7 +52,7 @@ type diary struct {
 
 	reader  atomic.Value // "" after a sign-out
 	status  atomic.Int32 // with which the middleware answers, if it is not 0
-	sockets atomic.Int32
+	sockets atomic.Int32 // since the page has connected
 	write   func(text string)
 }
 
@@ -97,7 +97,9 @@ func (d *diary) open(t *testing.T, options ...webtest.Option) (*webtest.Visitor,
 	}))
 	d.reader.Store("ann")
 	v := webtest.Serve(t, main, r).Visitor()
-	return v, v.Get("/", options...)
+	page := v.Get("/", options...)
+	d.sockets.Store(0) // the first one is refused if the hub does not run yet
+	return v, page
 }
 
 func inObject(object, content templ.Component) templ.Component {
@@ -166,7 +168,7 @@ func TestOnlyPrivatePagesAreRenewedEvery30Seconds(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c.site.open(t)
 				time.Sleep(time.Minute)
-				if n := c.site.sockets.Load(); c.isRenewed && n != 3 || !c.isRenewed && n != 1 {
+				if n := c.site.sockets.Load(); c.isRenewed && n != 2 || !c.isRenewed && n != 0 {
 					t.Errorf("the page has opened %d sockets in a minute", n)
 				}
 			})
@@ -186,8 +188,8 @@ func TestRenewalShowsNoInterruptionAndBringsNoHTML(t *testing.T) {
 				t.Fatalf("the page or its Object is not connected: %s", page.Find("html")[0].HTML())
 			}
 		}
-		if n := strings.Count(v.Received(), "second"); n != 1 || d.sockets.Load() != 3 {
-			t.Errorf("the text has arrived %d times on %d sockets, want once on three", n, d.sockets.Load())
+		if n := strings.Count(v.Received(), "second"); n != 1 || d.sockets.Load() != 2 {
+			t.Errorf("the text has arrived %d times with %d renewals, want once with two", n, d.sockets.Load())
 		}
 	})
 }
