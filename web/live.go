@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/executable"
+	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/hub"
 	"github.com/lockstep-go/lockstep/internal/mistake"
@@ -167,9 +168,15 @@ type Config struct {
 	Heartbeat  time.Duration // between two pings of a connection, 15 s
 	WriteStall time.Duration // after which a connection is closed if the client reads nothing, 10 s
 	Recheck    time.Duration // between two checks of a subscription's policies, 30 s
-	Renew      time.Duration // after about which a connection is closed, so that the middleware sees the visitor again, 30 min
 	Compare    time.Duration // between two comparisons with the database, 1 s; disabled if the runtime is the single owner
 	Resyncs    int           // pages that are answered at the same time, 16; if 512 times as many wait, the others are told to return later
+
+	// Renew is the time within which a page replaces its WebSocket, so that the application's middleware sees the visitor again. The
+	// visitor does not notice that. The default is 30 s, and 30 min for a public page: it has no principal and no PerViewer or By component,
+	// rules of Public allow all that it shows, and Subscribe is empty. Set a longer time only if Subscribe reads the user and the session
+	// again. Pages of [Live.At], such as the dashboard's, have their own middleware, and never get a longer time from this field.
+	// A negative duration disables the renewal.
+	Renew time.Duration
 
 	// Limits of the hub.
 	MaxConns     int // open connections, 50,000
@@ -271,7 +278,7 @@ func (l *Live) makeHub() (err error) {
 	}
 	l.hub, err = hub.New(hub.Config{
 		Source: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
-		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
+		Identify: l.cfg.Identify, UserTag: form.UserTag, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
 		Subscribe: l.cfg.Subscribe, Origins: l.cfg.Origins, Logger: l.log,
 		Heartbeat: l.cfg.Heartbeat, WriteStall: l.cfg.WriteStall, Recheck: l.cfg.Recheck, Compare: compare,
 		Renew: l.cfg.Renew, Address: l.cfg.Address, Resyncs: l.cfg.Resyncs, Metrics: l.cfg.Metrics,
@@ -305,8 +312,8 @@ func (l *Live) Identify(r *http.Request) Identity { return l.cfg.Identify(r) }
 // the application has stored that a visitor signed out or lost a right. If it returns an error, other processes may not have
 // been notified: call it again.
 //
-// The pages connect again at once. If their identity has changed, they replace what is inside of a views.Object: put everything that only
-// this visitor may see there. Otherwise the policies are asked again, and what they refuse is emptied. If the
+// The pages connect again at once. A page whose user has signed out, or has been replaced by another, hides all of its content and loads
+// again. Otherwise the policies are asked again, and each views.Object that they refuse is hidden. If the
 // response sets another session cookie, send it first (http.ResponseController.Flush), because the pages connect with that cookie.
 func (l *Live) Revoke(ctx context.Context, what realtime.Revocation) error {
 	return l.hub.Revoke(ctx, what)

@@ -55,6 +55,8 @@ type Config struct {
 	Build string
 	// Identify returns who a request belongs to. Nil: all visitors are strangers.
 	Identify func(*http.Request) realtime.Identity
+	// UserTag returns what a page that was rendered for a principal has in data-ls-user. Nil: pages are not told their user.
+	UserTag func(principal string) string
 	// Address returns the network address of a visitor, to limit the connections of strangers. Nil: ClientAddress.
 	Address func(*http.Request) string
 	// ViewerContext returns the context that policies and per-viewer components get for the life of a connection, from the request that
@@ -84,7 +86,7 @@ type Config struct {
 	WriteStall time.Duration // a page that reads nothing for so long is disconnected, 10 s
 	Recheck    time.Duration // between checks of the policies, 30 s
 	Compare    time.Duration // between comparisons with the database, 1 s
-	Renew      time.Duration // after about so long a connection is closed, so that the middleware sees the viewer again, 30 min
+	Renew      time.Duration // within which a socket is replaced, so that the middleware sees the viewer again, 30 s; 30 min for a public page
 
 	MaxConns     int // open connections, 50,000
 	MaxConnsEach int // open connections of one principal, one session, or one address of strangers, 200
@@ -123,7 +125,6 @@ func New(c Config) (*Hub, error) {
 	c.WriteStall = cmp.Or(c.WriteStall, 10*time.Second)
 	c.Recheck = cmp.Or(c.Recheck, 30*time.Second)
 	c.Compare = cmp.Or(c.Compare, time.Second)
-	c.Renew = cmp.Or(c.Renew, 30*time.Minute)
 	c.MaxConns = cmp.Or(c.MaxConns, 50_000)
 	c.MaxConnsEach = cmp.Or(c.MaxConnsEach, 200)
 	c.MaxScopes = cmp.Or(c.MaxScopes, wire.MaxScopes)
