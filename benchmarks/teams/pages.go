@@ -2,7 +2,9 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
@@ -10,6 +12,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/benchmarks/internal/starter"
 	"github.com/lockstep-go/lockstep/internal/wire"
@@ -21,9 +25,11 @@ const loaders = 4
 var (
 	acceptance = []byte(`{"t":"ok"`)
 	refusal    = []byte(`{"t":"no"`)
+	renewal    = []byte(`{"t":"renew"}`)
 )
 
-// pages are the open pages of all teams. A page that loses its connection or a scope stays closed.
+// pages are the open pages of all teams. A page renews its socket when the server asks for that. If it loses its connection or a scope in
+// another way, it stays closed.
 type pages struct {
 	sites     []string // of the processes
 	cookie    string   // the name of the session's cookie
@@ -69,7 +75,7 @@ func (p *pages) openTeam(ctx context.Context, t *team, number int) error {
 	}
 	for i, query := range queries {
 		path := "/teams/" + t.id + "/tasks" + query
-		socket, err := p.open(ctx, p.sites[(number/2+i)%len(p.sites)], path, t.sessions[i])
+		opened, err := p.open(ctx, p.sites[(number/2+i)%len(p.sites)], path, t.sessions[i])
 		if err != nil {
 			return fmt.Errorf("open %s: %w", path, err)
 		}
@@ -79,8 +85,7 @@ func (p *pages) openTeam(ctx context.Context, t *team, number int) error {
 		}
 		p.opened.Add(1)
 		go func() {
-			defer socket.Close()
-			err := follow(ctx, socket, timed)
+			err := opened.follow(ctx, timed)
 			if ctx.Err() == nil && p.lost.Add(1) == 1 {
 				fmt.Fprintln(os.Stderr, "the first page is lost:", err)
 			}
@@ -90,7 +95,7 @@ func (p *pages) openTeam(ctx context.Context, t *team, number int) error {
 }
 
 // open loads a page and subscribes as a browser does. It returns when the application has accepted all scopes.
-func (p *pages) open(ctx context.Context, site, path, session string) (*starter.Socket, error) {
+func (p *pages) open(ctx context.Context, site, path, session string) (*page, error) {
 	ctx, cancel := context.WithTimeout(ctx, starter.Patience)
 	defer cancel()
 	browser := starter.Browser{Site: site, Client: &http.Client{Transport: withCookie{p.transport, p.cookie + "=" + session}}}
@@ -98,15 +103,27 @@ func (p *pages) open(ctx context.Context, site, path, session string) (*starter.
 	if err != nil {
 		return nil, err
 	}
-	socket, err := browser.Connect(ctx, wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: true, Items: true, Deflate: true, Scopes: scopes})
-	if err != nil {
+	opened := &page{browser: browser, scopes: scopes}
+	if err := opened.connect(ctx); err != nil {
 		return nil, err
 	}
-	if err := awaitAnswers(ctx, socket, len(scopes)); err != nil {
-		socket.Close()
+	if err := awaitAnswers(ctx, opened.socket, len(scopes)); err != nil {
+		opened.socket.Close()
 		return nil, err
 	}
-	return socket, nil
+	return opened, nil
+}
+
+// page is one open page.
+type page struct {
+	browser starter.Browser
+	scopes  []wire.Subscribe
+	socket  *starter.Socket
+}
+
+func (p *page) connect(ctx context.Context) (err error) {
+	p.socket, err = p.browser.Connect(ctx, wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: true, Items: true, Deflate: true, Scopes: p.scopes})
+	return err
 }
 
 func awaitAnswers(ctx context.Context, socket *starter.Socket, count int) error {
@@ -128,20 +145,54 @@ func awaitAnswers(ctx context.Context, socket *starter.Socket, count int) error 
 	return nil
 }
 
-// follow reads frames until the connection or a scope ends. It inflates a frame only while the page awaits a write.
-func follow(ctx context.Context, socket *starter.Socket, w *watch) error {
+// follow reads frames, on one socket after the other, until a scope ends or a socket ends without a renewal.
+func (p *page) follow(ctx context.Context, w *watch) error {
 	for {
-		frame, err := socket.Next(ctx)
-		if err != nil {
+		isRenewal, err := p.read(ctx, w)
+		if !isRenewal || websocket.CloseStatus(err) != websocket.StatusServiceRestart {
 			return err
 		}
-		if !frame.IsCompressed && bytes.HasPrefix(frame.Data, refusal) {
-			return fmt.Errorf("a scope has ended: %s", frame.Data)
-		}
-		if err := w.receive(frame); err != nil {
-			return err
+		if err := p.connect(ctx); err != nil {
+			return fmt.Errorf("renew the socket: %w", err)
 		}
 	}
+}
+
+// read reads frames until the socket or a scope ends, and reports whether the server has announced a renewal. It inflates a frame only
+// while the page awaits a write.
+func (p *page) read(ctx context.Context, w *watch) (isRenewal bool, err error) {
+	defer p.socket.Close()
+	for {
+		frame, err := p.socket.Next(ctx)
+		switch {
+		case err != nil:
+			return isRenewal, err
+		case frame.IsCompressed:
+		case bytes.HasPrefix(frame.Data, refusal):
+			return false, fmt.Errorf("a scope has ended: %s", frame.Data)
+		case bytes.Equal(frame.Data, renewal):
+			isRenewal = true
+		case isRenewal && bytes.HasPrefix(frame.Data, acceptance):
+			err = p.noteVersion(frame.Data)
+		}
+		if err := cmp.Or(err, w.receive(frame)); err != nil {
+			return false, err
+		}
+	}
+}
+
+// noteVersion keeps the version of an "ok" frame for the next subscribe.
+func (p *page) noteVersion(text []byte) error {
+	var f wire.Frame
+	if err := json.Unmarshal(text, &f); err != nil {
+		return err
+	}
+	for i, s := range p.scopes {
+		if s.Scope == f.Scope {
+			p.scopes[i].Version = f.Version
+		}
+	}
+	return nil
 }
 
 // withCookie sends the requests of one member over the connections that all members share.

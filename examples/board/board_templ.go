@@ -888,7 +888,7 @@ func cardFields(c Card) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = field("Picture", "picture", nil, templ.Attributes{"type": "file", "accept": "image/*"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = field("Picture", "picture", c.Picture, templ.Attributes{"type": "file", "accept": "image/*"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

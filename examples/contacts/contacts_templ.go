@@ -297,7 +297,7 @@ func layout(title string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<style>\n\t\t\t\tbody { font-family: system-ui; line-height: 1.5; }\n\t\t\t\tlabel { display: block; margin-block: 0.5em; }\n\t\t\t</style></head><body data-ls-merge>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<style>\n\t\t\t\tbody { font-family: system-ui; line-height: 1.5; }\n\t\t\t\tlabel { display: block; margin-block: 0.5em; }\n\t\t\t</style></head><body>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

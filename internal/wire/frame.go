@@ -13,7 +13,7 @@ import (
 
 // Frame is any frame that the server sends. docs/internals/protocol.md describes the types and their fields.
 type Frame struct {
-	Type      string   `json:"t"` // hello, ok, no, f, l, behind, synced, ping, pong
+	Type      string   `json:"t"` // hello, ok, no, f, l, behind, synced, renew, ping, pong
 	Number    int64    `json:"n,omitempty"`
 	Scope     string   `json:"s,omitempty"`
 	Instance  *string  `json:"i,omitempty"`
@@ -51,7 +51,7 @@ func Rev(r int64) Revision { return Revision(strconv.FormatInt(r, 10)) }
 
 // Command is any frame that a client sends.
 type Command struct {
-	Type   string      `json:"t"` // sub, unsub, sync, do, ping, pong
+	Type   string      `json:"t"` // sub, unsub, sync, do, renew, ping, pong
 	Number int64       `json:"n,omitempty"`
 	Lists  bool        `json:"lists,omitempty"`  // the client can apply changes of lists
 	Diffs  bool        `json:"diffs,omitempty"`  // the client can apply differences of HTML
@@ -145,7 +145,7 @@ func parseSubscribe(text string) (c Command, ok bool) {
 	return c, ok && (c.Deflate || text == "]}")
 }
 
-var knownCommands = map[string]bool{"sub": true, "unsub": true, "sync": true, "do": true, "ping": true, "pong": true}
+var knownCommands = map[string]bool{"sub": true, "unsub": true, "sync": true, "do": true, "renew": true, "ping": true, "pong": true}
 
 // activity matches what a client may report. Other viewers receive it, so it is one short word.
 var activity = regexp.MustCompile(`^[\w-]{0,32}$`)

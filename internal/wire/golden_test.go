@@ -26,6 +26,7 @@ func TestGoldenFrames(t *testing.T) {
 		"hello-sync": {Type: "hello", Heartbeat: 25000, Build: "5d41402abc4b2a76", Sync: true},
 		"synced":     {Type: "synced", Number: 1},
 		"ping":       {Type: "ping"},
+		"renew":      {Type: "renew"},
 		"pong":       {Type: "pong"},
 		"ok-equal":   {Type: "ok", Number: 1, Scope: "s1", Instance: &instance, Revision: wire.Rev(41), Version: "VERSION41"},
 		"behind":     {Type: "behind", Number: 1, Scope: "s1", Behind: true},
@@ -61,6 +62,7 @@ func TestGoldenFrames(t *testing.T) {
 		"sync":  {Type: "sync", Number: 1},
 		"do":    {Type: "do", Scope: "s1", Doing: "typing"},
 		"ping":  {Type: "ping"},
+		"renew": {Type: "renew"},
 		"pong":  {Type: "pong"},
 	}
 	files, err := filepath.Glob("testdata/frames/*.json")

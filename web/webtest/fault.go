@@ -19,6 +19,7 @@ type faults struct {
 	drop    int
 	repeat  int
 	reorder int
+	hasLost bool    // a frame was dropped
 	late    []frame // third copies, which arrive after the next update of their target
 	held    []frame // updates that are reordered
 }
@@ -26,10 +27,10 @@ type faults struct {
 // pass returns the frames that arrive when the server has sent f.
 func (x *faults) pass(f frame) []frame {
 	switch {
-	case f.Type == "hello" || f.Type == "ping" || f.Type == "pong":
+	case f.Type == "hello" || f.Type == "renew" || f.Type == "ping" || f.Type == "pong":
 		return []frame{f}
 	case x.drop > 0:
-		x.drop--
+		x.drop, x.hasLost = x.drop-1, true
 		return nil
 	case !f.isUpdate():
 		return append(x.release(), f)

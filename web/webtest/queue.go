@@ -352,6 +352,9 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 	}
 	if d.User != nil {
 		p.formUsers[a.form.id] = *d.User
+		if p.client != nil {
+			p.client.checkAccess()
+		}
 	}
 	if form := a.formIn(p.doc); form != nil && a.status == accepted {
 		p.stateOf(form).takeBases(form, a.values(), d.Bases)

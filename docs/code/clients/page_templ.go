@@ -38,7 +38,7 @@ func clientPage(id string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<script defer src=\"/tom-select/dist/js/tom-select.base.min.js\"></script><script type=\"module\" src=\"/assets/widgets.js\"></script></head><body data-ls-merge>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<script defer src=\"/tom-select/dist/js/tom-select.base.min.js\"></script><script type=\"module\" src=\"/assets/widgets.js\"></script></head><body>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

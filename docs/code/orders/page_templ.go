@@ -42,7 +42,7 @@ func page(status string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "</head><body data-ls-merge><h1>Orders</h1><nav><a href=\"/\">All</a> · <a href=\"?status=open\">Open</a> · <a href=\"?status=paid\">Paid</a></nav>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "</head><body><h1>Orders</h1><nav><a href=\"/\">All</a> · <a href=\"?status=open\">Open</a> · <a href=\"?status=paid\">Paid</a></nav>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

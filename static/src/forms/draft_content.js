@@ -102,7 +102,7 @@ export function takeDraft(form, address, isSigningIn) {
 	const mayKeepRows = cells.length > 0 && cells.every((cell) => /^(file|hidden)$/.test(cell.type) || mayKeep(cell));
 	const needsSpare = isUnsentForm && !isRendered && mayKeepRows;
 	return {
-		user: userOf(form),
+		user: userOf(document.documentElement) || userOf(form), // after a refusal, the form can name the next user
 		address,
 		load: THIS_LOAD,
 		record: recordOf(form),

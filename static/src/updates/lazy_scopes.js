@@ -1,6 +1,7 @@
 // Lazy scopes: the page has a placeholder in their first place, and an empty one for each further component. The
 // answer to their subscribe replaces them.
 
+import { userOf } from "../connection/access.js";
 import { customsIn } from "../fields/custom_controls.js";
 import { EDITOR } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
@@ -42,11 +43,8 @@ export function showFailure(scope, failure) {
 	}
 }
 
-/** @param {Document} page */
-const userOf = (page) => page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user");
-
 /** Reports whether the user has entered anything in a place, or in the scopes in it. @param {Element} place */
-const hasEntries = (place) =>
+export const hasEntries = (place) =>
 	[...allWithPortals(place, `input,textarea,select,${EDITOR}`), ...customsIn(place)].some(hasEntry) ||
 	allWithPortals(place, "form").some(formHasEntries);
 

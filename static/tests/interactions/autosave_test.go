@@ -156,10 +156,9 @@ func TestAutosaveSaysOnceWhyItHasNotSaved(t *testing.T) {
 		s.Set(func() { s.User = "ann" })
 		s.start(p, "/still/plain")
 		s.Set(func() { s.User = "bo" })
-		for range 2 {
-			insert(p, "#body", "1")
-			fixture.WantOutcomes(t, p, "refused")
-		}
+		insert(p, "#body", "1")
+		fixture.WantOutcomes(t, p, "refused")
+		p.WaitFor(`!document.body.getClientRects().length`)
 		s.wantBodies()
 	})
 }

@@ -54,7 +54,7 @@ func TestN6_EntriesSurviveAParentWhileTheRowIsMissing(t *testing.T) {
 	}
 }
 
-// The session ends, and the user signs in again in another tab.
+// The user signs in again in another tab, and the page is not found for a moment.
 func TestN6_EntriesSurviveAVisitAfterSigningInAgain(t *testing.T) {
 	for path, field := range map[string]string{"/static": "outside of a component", "/form": "in a component"} {
 		t.Run(field, func(t *testing.T) {
@@ -64,7 +64,7 @@ func TestN6_EntriesSurviveAVisitAfterSigningInAgain(t *testing.T) {
 			p.Type("#inner [name=text]", "tea")
 			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 				if r.URL.Path == path {
-					w.WriteHeader(http.StatusUnauthorized)
+					w.WriteHeader(http.StatusNotFound)
 				} else {
 					next.ServeHTTP(w, r)
 				}
@@ -73,7 +73,7 @@ func TestN6_EntriesSurviveAVisitAfterSigningInAgain(t *testing.T) {
 			if err := s.Live.Revoke(t.Context(), actors.Revocation{Principal: "ada"}); err != nil {
 				t.Fatal(err)
 			}
-			p.WaitFor(fixture.ScopeStatuses + ` === "denied"`)
+			p.WaitFor(fixture.ScopeStatuses + ` === "gone"`)
 			s.InterceptWith(nil)
 			p.Click("#filter")
 			p.WaitFor(`location.search.includes("filter") && ` + fixture.ScopeStatuses + ` === "connected"`)

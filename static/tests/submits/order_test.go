@@ -270,20 +270,20 @@ func TestS10_RedirectLeadsToTheSignInPageAndKeepsTheEntries(t *testing.T) {
 	})
 }
 
-func TestS4_FormOfAnotherUserIsSentOnlyAfterTheUserWasTold(t *testing.T) {
-	s, p := notesSite(t), fixture.InChromium(t)
-	s.Set(func() { s.User = "ada" })
-	s.Open(p)
-	p.Eval(`y.form._ls_key.remove()`, nil) // as in a form that an update has brought
-	s.Set(func() { s.User = "bob" })
+func TestS4_FormOfAnotherUserIsRefusedAndItsPageIsHidden(t *testing.T) {
+	s := notesSite(t)
 	for _, form := range []string{"x", "y"} {
+		p := fixture.InChromium(t)
+		s.Set(func() { s.User = "ada" })
+		s.Open(p)
+		p.Eval(`y.form._ls_key.remove()`, nil) // as in a form that an update has brought
+		s.Set(func() { s.User = "bob" })
 		sendNote(p, form, form)
 		fixture.WantOutcomes(t, p, "refused")
-		fixture.WantJS(t, p, form+`.value + !!`+form+`.form.querySelector("[role=alert]")`, form+"true")
-		p.Click("#" + form + "-go")
-		fixture.WantOutcomes(t, p, "accepted")
+		p.WaitFor(`!document.body.checkVisibility()`)
+		fixture.WantJS(t, p, form+`.value`, form)
 	}
-	s.WantNotes("a", "x", "y")
+	s.WantNotes("a")
 }
 
 func TestS8_SubmitStaysNotKnownIfAnotherUserSendsItAgain(t *testing.T) {

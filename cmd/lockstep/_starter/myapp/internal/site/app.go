@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
@@ -119,6 +120,7 @@ func (a *App) routes() (http.Handler, error) {
 		Address:     a.config.clientAddress,
 		Identify:    identify,
 		Subscribe:   []realtime.Middleware{a.sessions.reloadUser},
+		Renew:       30 * time.Minute, // reloadUser keeps open pages current, so they need not reconnect every 30 seconds
 		Metrics:     a.metrics.Hub(),
 		Language:    func(*http.Request) string { return ui.Language },
 		RenderError: a.renderError,
