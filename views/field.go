@@ -30,8 +30,8 @@ const (
 //
 // The element gets the name and shows the value in the way of its type: as its value, as its text, by being checked, or by selecting
 // options. With a nil value, the element stays as the template has written it. A password is never written. A file input gets the
-// attribute accept from the tag of that name. In an edit form, give it the stored actors.File: the user is asked before their file
-// replaces any other one. There, nil means that no file is stored.
+// attribute accept from the tag of that name, unless it has one. In an edit form, give it the stored actors.File: the user is asked before
+// their file replaces any other one. There, nil means that no file is stored.
 //
 // A value that the user does not touch comes back the same, at the precision of the element. An input for times that has the attribute min
 // shows whole steps, by default minutes. An input for numbers gets step="any" if its value has decimals and it has no step. A time is

@@ -51,6 +51,7 @@ type Answer struct {
 	// closed. "lines.*.qty" is one field of each row.
 	//
 	// If the input is an actors.Edit, it lists all that JSON may change, and a list only as a whole. It has no effect on an edit form.
+	// A name that the input lacks panics when the program starts.
 	Editable []string
 
 	// NextFrom is NextFor for an address that depends on the result, which it gets with its type. [Result] makes one.

@@ -121,6 +121,10 @@ type Config struct {
 	// an input does not have are errors.
 	IgnoredFields []string
 	// Files stores the files of forms, see package files. All processes of a site need the same store. Nil: files are refused.
+	//
+	// A request gets status 503 if a call of the store makes no progress for 30 s, plus 1 s for each MB that the store has received or
+	// has to copy. Until the store has the whole upload, that time is at most 2 minutes. Waiting for the visitor does not count. A download
+	// that has begun ends early instead, which is logged. Reads of a file that files.Open has opened in a directory have no limit.
 	Files files.Store
 	// FileAge is how long an upload that no submit has used is stored, and its handle is valid, 24 hours. Run deletes it afterwards.
 	FileAge time.Duration

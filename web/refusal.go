@@ -245,7 +245,8 @@ type formPageKey struct{}
 
 // PageURL returns the path and query of the page that a [PageFunc] renders. As Answer.Again, the function gets the POST, and PageURL
 // returns the address of the page that had the form, or that of the POST if it has JSON. So one function can read its filters in both
-// cases: web.PageURL(r).Query(). A visitor can send any address.
+// cases: web.PageURL(r).Query(). A visitor can send any address. In all other functions of a form, such as Answer.NextFor, it returns
+// the address of the POST.
 func PageURL(r *http.Request) *url.URL {
 	if address, ok := r.Context().Value(formPageKey{}).(string); ok {
 		if u, err := url.ParseRequestURI(address); err == nil {
