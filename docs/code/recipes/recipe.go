@@ -1,4 +1,4 @@
-// Package recipes is the cookbook that docs/reference/forms.md quotes.
+// Package recipes is the cookbook that docs/guide/forms.md quotes.
 package recipes
 
 import (
