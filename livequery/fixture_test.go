@@ -109,6 +109,7 @@ type database struct {
 
 	queryConnections int // of the stores
 	tokenAge         time.Duration
+	renew            time.Duration // web.Config.Renew
 	subscribe        []realtime.Middleware
 	identify         func(*http.Request) web.Identity
 }
@@ -244,7 +245,7 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 	})
 	a.live, err = web.New(a.rt, web.Config{
 		Keys: [][]byte{make([]byte, 32)}, Build: "test", Logger: cfg.Logger, Heartbeat: -1, MaxConnsEach: 1000, TokenAge: db.tokenAge,
-		Subscribe: db.subscribe, Identify: db.identify,
+		Subscribe: db.subscribe, Identify: db.identify, Renew: db.renew,
 	})
 	must(t, err)
 	a.mux.Handle("/lockstep/", http.StripPrefix("/lockstep", a.live.Handler()))

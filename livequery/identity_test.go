@@ -115,6 +115,7 @@ func TestQ21_ChangeOfAUserChecksNoOtherPage(t *testing.T) {
 func TestQ22_RegularChecksShareTheirReadsAndNoticeWhatNoTriggerCounts(t *testing.T) {
 	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
 		const users = 150
+		db.renew = time.Hour // as in a program whose Subscribe reloads the user
 		o := openOffice(db, users)
 		var pages []*webtest.Page
 		for user := range users {

@@ -299,6 +299,7 @@ func TestQ14_TriggersOf05InAnotherSchemaMakeNoNewOnesMissing(t *testing.T) {
 
 func TestRecheckAsksTheRuleOfAQueryOnce(t *testing.T) {
 	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		db.renew = time.Hour
 		var asked, askedAboutPart atomic.Int64
 		var denied atomic.Bool
 		second := views.Component1("second", myOrders, paragraph)

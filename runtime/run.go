@@ -36,7 +36,6 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	if !rt.tasks.Start() {
 		return ErrRunning
 	}
-	rt.logTypesBeyondList(ctx)
 	call := &runCall{stopping: ctx.Done(), returned: make(chan struct{})}
 	rt.lastRun.Store(call)
 	defer close(call.returned)

@@ -40,8 +40,6 @@ type Runtime struct {
 	program *program.Program
 	queries *queries.Engine
 
-	beyondList []string // the actor types that only rules register, if Config.Types looks like a list of all types
-
 	snapshots snapshots.Reader
 
 	// The engine: see wire.
@@ -84,17 +82,14 @@ type engineMethods = engine
 // database's, and a *NotAlone. A *SmallPool is only logged, and reported again by Admin.Doctor.
 func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg = cfg.withDefaults()
-	listed, unlisted := cfg.Types, program.Unlisted(cfg.Types, cfg.Policy)
+	unlisted := program.Unlisted(cfg.Types, cfg.Policy)
 	var own QueryGroup
-	cfg.Types, own.Queries = splitTypes(program.WithRuled(listed, cfg.Policy))
+	cfg.Types, own.Queries = splitTypes(program.WithRuled(cfg.Types, cfg.Policy))
 	var badJobs error
 	cfg.Types, cfg.Effects, badJobs = program.WithJobs(cfg.Types, cfg.Effects, cfg.Jobs)
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
 	rt.engineMethods = engine{rt}
-	if program.ListsRuled(listed, cfg.Policy) {
-		rt.beyondList = unlisted
-	}
 	err = errors.Join(badJobs, err, defined.CheckUnlisted(unlisted), defined.AddOwnType(rt.retrier.Define()), defined.AddOwnType(rt.schedules.Define()))
 	rt.queries = queries.New(queries.Config{
 		Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing(),
@@ -118,14 +113,6 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	rt.queries.PrepareTriggers(ctx)
 	rt.emit.ProcessEvent(ctx, telemetry.ProcessStarted, nil)
 	return rt, nil
-}
-
-// logTypesBeyondList names the actor types that the application may have meant to leave to other processes.
-func (rt *Runtime) logTypesBeyondList(ctx context.Context) {
-	if len(rt.beyondList) > 0 {
-		rt.cfg.Logger.InfoContext(ctx, "this process also runs actor types that are not in Config.Types, because their rules register them: "+
-			"if only other processes should run one, leave its rules out of this policy", "types", rt.beyondList)
-	}
 }
 
 // Definition returns an actor type or a live query by name, or nil.

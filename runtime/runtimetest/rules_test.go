@@ -1,9 +1,7 @@
 package runtimetest_test
 
 import (
-	"bytes"
 	"context"
-	"database/sql"
 	"errors"
 	"log/slog"
 	"strings"
@@ -128,32 +126,6 @@ func TestOpenNamesMistakesInTypesOfRules(t *testing.T) {
 	} {
 		if _, err := runtime.Open(t.Context(), db, runtime.Config{Policy: policy}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("Open returns %v, want %q", err, want)
-		}
-	}
-}
-
-func TestProcessNamesTheActorTypesThatItsListOfRuledTypesLacks(t *testing.T) {
-	front, back, unruled := defineBells("front"), defineBells("back"), defineBells("unruled")
-	query := livequery.New("rings", func(context.Context, *sql.Tx, struct{}) (int, error) { return 0, nil })
-	for name, c := range map[string]struct {
-		listed []actors.AnyType
-		want   string
-	}{
-		"one is left out":    {[]actors.AnyType{front, query}, "[back]"},
-		"only the query":     {[]actors.AnyType{query}, `"[front back]"`},
-		"all actor types":    {[]actors.AnyType{front, back}, ""},
-		"only those without": {[]actors.AnyType{unruled}, ""},
-	} {
-		var log bytes.Buffer
-		synctest.Test(t, func(t *testing.T) {
-			runtimetest.OpenConfig(t, runtime.Config{
-				Types: c.listed, Policy: actors.Rules(front.Public(), back.Public(), query.Public()), Logger: slog.New(slog.NewTextHandler(&log, nil)),
-			})
-			synctest.Wait()
-		})
-		_, rest, _ := strings.Cut(log.String(), `leave its rules out of this policy" types=`)
-		if got, _, _ := strings.Cut(rest, "\n"); got != c.want {
-			t.Errorf("%s: the log names %q, want %q", name, got, c.want)
 		}
 	}
 }

@@ -160,7 +160,7 @@ func (a *signApp) start() *signProcess {
 	ended := make(chan error)
 	go func() { ended <- rt.Run(a.t.Context()) }()
 	a.t.Cleanup(func() { a.must(errors.Join(<-ended, rt.Close())) })
-	live, err := web.New(rt, web.Config{Identify: a.identify, Build: "test", Logger: log, Heartbeat: time.Hour, Compare: time.Minute, Recheck: 2 * time.Second})
+	live, err := web.New(rt, web.Config{Identify: a.identify, Build: "test", Logger: log, Heartbeat: time.Hour, Renew: time.Hour, Compare: time.Minute, Recheck: 2 * time.Second})
 	a.must(err)
 	p := &signProcess{Runtime: rt, router: chi.NewRouter()}
 	live.Mount(p.router)

@@ -28,6 +28,7 @@ var others = []suite{
 	}},
 	{name: "servers", content: "the rest of the library on PostgreSQL, MySQL, NATS, Redis and S3, and processes that crash", waiting: 2, patterns: []string{
 		"./internal/systemtest/field", "./internal/systemtest/crash", "./runtime", "./table", "./livequery", "./sqldb",
+		"./runtime/internal/queries",
 		"./runtime/bus/redis", "./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model",
 	}},
 	{name: "forms", content: "the client's forms and submits in Chromium, Firefox and WebKit", waiting: 1, patterns: []string{
@@ -53,7 +54,7 @@ var others = []suite{
 // quick has all packages that no other suite has. Its patterns name its slowest ones, and those that it shares with another suite.
 var quick = suite{name: "test", waiting: 1, patterns: []string{
 	"./runtime/store/sqlite", "./web/dashboard", "./runtime", "./web/webtest", "./livequery", "./internal/hub", "./web", "./web/files", "./views",
-	"./table", "./sqldb", shop,
+	"./table", "./sqldb", "./runtime/internal/queries", shop,
 }}
 
 // Of the shop's tests, the suite quick runs only this journey.

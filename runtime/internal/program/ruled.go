@@ -31,11 +31,6 @@ func Unlisted(listed []actors.AnyType, policy actors.Policy) (names []string) {
 	return names
 }
 
-// ListsRuled reports whether a type is listed although a rule registers it. Such a list may be meant as all that the process runs.
-func ListsRuled(listed []actors.AnyType, policy actors.Policy) bool {
-	return slices.ContainsFunc(policy.Types, func(typ actors.AnyType) bool { return hasNameOf(listed, typ) })
-}
-
 func hasNameOf(types []actors.AnyType, typ actors.AnyType) bool {
 	return slices.ContainsFunc(types, func(other actors.AnyType) bool { return other.Definition().Name == typ.Definition().Name })
 }
