@@ -108,8 +108,9 @@ func (l *Live) render(r *http.Request, show PageFunc, page viewserver.Page, body
 
 func (l *Live) renderOnce(r *http.Request, show PageFunc, page viewserver.Page, body *bytes.Buffer) (private bool, err error) {
 	page.Sealed = func() error { private = true; return nil }
+	original := r
 	r = r.WithContext(viewserver.Views.WithPage(r.Context(), page))
-	defer tempfiles.Remove(r)
+	defer tempfiles.RemoveFromCopy(r, original)
 	component, err := show(r)
 	if err == nil && component == nil {
 		err = errors.New("the function of the page returned neither a component nor an error")

@@ -4,10 +4,17 @@ package tempfiles
 
 import "net/http"
 
-// Remove removes the files of a request's form, if that was parsed. Defer it in a handler, and after making a copy of a request for other code.
+// Remove removes the files of a request's form, if that was parsed. Defer it in a handler, and in middleware that makes a copy of the request.
 func Remove(r *http.Request) {
 	if r.MultipartForm != nil {
 		_ = r.MultipartForm.RemoveAll() // the caller could not remove them either
+	}
+}
+
+// RemoveFromCopy is Remove for a copy of a request that its caller goes on using. It leaves a form that the copy has from the original.
+func RemoveFromCopy(copied, original *http.Request) {
+	if copied.MultipartForm != original.MultipartForm {
+		Remove(copied)
 	}
 }
 

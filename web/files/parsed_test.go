@@ -33,7 +33,8 @@ func TestS24_FilesThatAMiddlewareHasParsedAreRemoved(t *testing.T) {
 			next.ServeHTTP(w, r.WithContext(r.Context()))
 		})
 	}
-	form := web.Handle(a.live, Loose, func(http.ResponseWriter, *http.Request, Entry) (int, error) { return 0, nil }, web.Answer{Stay: true})
+	form := web.Handle(a.live, Loose, func(http.ResponseWriter, *http.Request, Entry) (int, error) { return 0, nil },
+		web.Answer{Stay: true, Editable: []string{"papers"}})
 	for name, tc := range map[string]struct {
 		handler        http.Handler
 		method, origin string
@@ -64,4 +65,18 @@ func TestS24_FilesThatAMiddlewareHasParsedAreRemoved(t *testing.T) {
 		temporary = t.TempDir()
 		t.Setenv("TMPDIR", temporary)
 	}
+}
+
+func TestS24_RenderLeavesTheFilesOfItsCaller(t *testing.T) {
+	r := request("/", "papers", file{"a.txt", strings.Repeat("x", 100)})
+	if err := r.ParseMultipartForm(0); err != nil {
+		t.Fatal(err)
+	}
+	defer r.MultipartForm.RemoveAll()
+	openApp(t).live.Render(httptest.NewRecorder(), r, http.StatusOK, templ.NopComponent)
+	content, _, err := r.FormFile("papers")
+	if err != nil {
+		t.Fatal(err)
+	}
+	content.Close()
 }
