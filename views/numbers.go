@@ -17,10 +17,13 @@ func (f *openForm) typedMarks(content []byte, language string) string {
 	isTyped := map[form.Mark]bool{}
 	for t := range tags(content) {
 		c, ok := controlAt(content, t)
-		if t.closing || !ok || !f.input.TakesDecimals(c.Name) {
+		if t.closing || !ok {
 			continue
 		}
-		mark := form.TypedMark(c.Name)
+		mark, takesDecimals := f.input.TypedMark(c.Name)
+		if !takesDecimals {
+			continue
+		}
 		switch _, isKnown := isTyped[mark]; {
 		case (form.Element{Type: c.Kind}).IsTyped() && !c.IsReadOnly:
 			isTyped[mark] = isTyped[mark] || !isKnown

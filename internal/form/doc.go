@@ -41,7 +41,8 @@
 // One point or comma before three digits, as in 1.234 and 1,234, can begin decimals or separate thousands. The tag number decides:
 //
 //	no tag          The point begins decimals, as a number field sends it. The comma is what it is in the visitor's language, and a
-//	                problem if that is not known. A whole number refuses both as the start of decimals.
+//	                problem if that is not known. A whole number refuses both as the start of decimals. If the language has a decimal
+//	                comma, the point is a problem too in a field that the form has marked as typed, see [Schema.TypedMark].
 //	number:"local"  Both are what they are in the visitor's language: 1.234 is 1234 in German. Use it only for text fields.
 //	number:"point"  The point begins decimals and the comma separates thousands, in every language.
 package form

@@ -25,25 +25,18 @@ type numberStyle struct {
 }
 
 // TypedMark returns the mark with which a form records that its visitor types the numbers of a field, in any row. Without it, the point
-// in 1.234 begins decimals, because an input of the type number sends that in every language.
-func TypedMark(name string) Mark {
-	parts := strings.Split(name, ".")
-	for i, part := range parts {
-		if isDigits(part) {
-			parts[i] = "*"
-		}
-	}
-	return MarkOf(strings.Join(parts, "."), "typed")
-}
-
-// TakesDecimals reports whether a field is read as a number that can have decimals, and has no tag that says how those are written.
-func (s *Schema) TakesDecimals(name string) bool {
-	p, _, ok := s.find(name)
+// in 1.234 begins decimals, because an input of the type number sends that in every language. It returns false unless the field is read as
+// a number that can have decimals, and has no tag that says how those are written.
+func (s *Schema) TypedMark(name string) (Mark, bool) {
+	p, steps, ok := s.find(name)
 	if !ok || p.Nested != nil || p.Row != nil || marksOf(p.Tag) != "" {
-		return false
+		return "", false
 	}
 	typ := member.Indirect(p.element())
-	return !member.DecodesItself(typ) && (typ == numberType || typ == durationType || reflect.Zero(typ).CanFloat())
+	if member.DecodesItself(typ) || typ != numberType && typ != durationType && !reflect.Zero(typ).CanFloat() {
+		return "", false
+	}
+	return MarkOf(patternOf(name, steps), "typed"), true
 }
 
 // IsLikeThousands reports whether a text has three decimals that could also be a group of thousands.
@@ -51,7 +44,11 @@ func IsLikeThousands(text string) bool { return likeThousands.MatchString(text) 
 
 // isTyped reports whether the form has the TypedMark of a field.
 func (d *decoder) isTyped(name string) bool {
-	if d.shown == "" || DecimalMark(d.Language) != ',' || !d.schema.TakesDecimals(name) {
+	if d.shown == "" || DecimalMark(d.Language) != ',' {
+		return false
+	}
+	typed, ok := d.schema.TypedMark(name)
+	if !ok {
 		return false
 	}
 	if d.marks == nil {
@@ -60,7 +57,7 @@ func (d *decoder) isTyped(name string) bool {
 			d.marks[mark] = true
 		}
 	}
-	return d.marks[TypedMark(name)]
+	return d.marks[typed]
 }
 
 // role is the meaning of a point or a comma in a number.
