@@ -53,7 +53,11 @@ func (s *submission) checkOffer() error {
 	}
 	// Any other failure is a refusal, for which the key is looked up: an earlier request can have deleted what the page shows.
 	if err != nil && senderOf(s.r) == program { // for other senders, the refusal renders the page again and logs that
-		s.live.logFailure(s.r, errorOf(err), err)
+		if status := errorOf(err).Status; status == http.StatusForbidden || status == http.StatusNotFound {
+			s.pageDenial = err
+		} else {
+			s.live.logFailure(s.r, errorOf(err), err)
+		}
 	}
 	for _, o := range offers {
 		if left = form.WithoutOffered(left, s.input.Patterns(o.Names, false)); len(left) == 0 {
@@ -87,8 +91,8 @@ func (p *post) findOffers(request editform.Submit, sent []form.Sent) ([]form.Off
 	}
 	rows := map[string][]string{}
 	for _, s := range form.WithoutOffered(slices.Clone(sent), p.input.Patterns(offers[0].Names, false)) {
-		if s.Name != s.Pattern {
-			rows[s.Name] = []string{""}
+		if name := s.RowName(); name != "" {
+			rows[name] = []string{""}
 		}
 	}
 	if len(rows) == 0 {

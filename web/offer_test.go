@@ -248,6 +248,8 @@ func TestS40_WhichControlsOfferAField(t *testing.T) {
 		{`<input name="approved" form="filter">`, `<form id="filter" action="/purchases/1"></form>`, "approved", 1},
 		{"", box + `<input name="approved" form="purchase" disabled>`, "approved", 1},
 		{"", `<form method="post" action="/purchases/2">` + box + `</form>`, "approved", 1},
+		{"", `<form method="post">` + box + `</form>`, "approved", 1},
+		{"", `<form method="post" action="1">` + box + `<button formaction="">Send</button><button hx-post="?">Send</button></form>`, "approved", 1},
 		{"", objectWith(purchaseForm.Form("/purchases/2"), box), "approved", 1},
 		{"", objectWith(wishListForm.Form("/purchases/1"), box), "approved", 1},
 	} {
@@ -358,6 +360,7 @@ func TestS40_PageDecidesAboutANameWithoutAValidSeal(t *testing.T) {
 		})
 		s.expect(s.action, s.open()+"lines.4.qty=1", "")
 		s.expect(s.action, `{"lines":[{"qty":1},{"qty":2}]}`, "")
+		s.expect(s.action, `{"lines":[]}`, "")
 		s.expect(s.action, `{"lines":[{"qty":1},{"price":2}]}`, "lines.1.price")
 
 		s.fields = titleField
@@ -383,6 +386,23 @@ func TestS34_RepeatIsAnsweredAsStoredIfThePageNoLongerOffersItsFields(t *testing
 		}
 		s.pageErr = store.ErrTransient
 		wantAnswer(t, kind+" in an outage", post(t, s, s.action, entries, asScript), http.StatusServiceUnavailable, "")
+	}
+}
+
+func TestS40_ProgramLearnsThatThePageOfItsFormIsGoneOrDenied(t *testing.T) {
+	for _, kind := range []string{"Action", "Write"} {
+		s := newPurchaseSite(t, kind)
+		const document = `{"title":"Desk"}`
+		stored := with(asProgram, "Idempotency-Key", "first")
+		wantAnswer(t, kind, post(t, s, s.action, document, stored), http.StatusOK, "Desk")
+		for status, err := range map[int]error{http.StatusNotFound: actors.ErrNotFound, http.StatusForbidden: actors.ErrUnauthorized} {
+			s.pageErr = err
+			wantAnswer(t, kind, post(t, s, s.action, document, asProgram), status, "")
+			wantAnswer(t, kind+", repeated", post(t, s, s.action, document, stored), http.StatusOK, "Desk")
+		}
+		if s.count() != 1 {
+			t.Errorf("%s: %d are stored", kind, s.count())
+		}
 	}
 }
 

@@ -29,6 +29,18 @@ type Sent struct {
 	Pattern string // the name with * for the index of each row
 
 	isHolder bool // it is a nested struct, a list or a row, which the request only creates
+	isList   bool // it is an empty list of rows
+}
+
+// RowName returns a name for which a form shows the rows that can offer the part, or "" if that needs no row.
+func (s Sent) RowName() string {
+	switch {
+	case s.isList:
+		return s.Name + ".0"
+	case s.Name != s.Pattern:
+		return s.Name
+	}
+	return ""
 }
 
 // Patterns returns the sorted names with * for the index of each row. Names that the input lacks stay as they are if keepsOthers is set.
@@ -45,6 +57,7 @@ func (s *Schema) Patterns(names []string, keepsOthers bool) []string {
 	return slices.Compact(patterns)
 }
 
+// patternOf returns a name with * for the index of each row. The steps are those that Schema.find has returned for it.
 func patternOf(name string, steps []step) string {
 	for _, s := range slices.Backward(steps) {
 		name = s.name + ".*" + name[len(s.name)+1+len(strconv.Itoa(s.index)):]
@@ -85,7 +98,7 @@ func (s *Schema) SentByForm(values map[string][]string) []Sent {
 	var list sentList
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if p, steps, ok := s.find(name); ok && p.Nested == nil && len(values[name]) > 0 {
-			list.add(p, Sent{name, patternOf(name, steps), p.Row != nil})
+			list.add(p, Sent{Name: name, Pattern: patternOf(name, steps), isHolder: p.Row != nil})
 		}
 	}
 	return list.all
@@ -118,7 +131,7 @@ func (l *sentList) addFields(typ reflect.Type, v reflect.Value, prefix Sent, dep
 func (l *sentList) addValue(f *member.Field, v reflect.Value, at Sent, depth int) {
 	addStruct := func(typ reflect.Type, v reflect.Value, name, pattern string) {
 		if !l.addFields(typ, v, Sent{Name: name + ".", Pattern: pattern + "."}, depth+1) {
-			l.add(place{f}, Sent{name, pattern, true})
+			l.add(place{f}, Sent{Name: name, Pattern: pattern, isHolder: true})
 		}
 	}
 	switch {
@@ -131,7 +144,7 @@ func (l *sentList) addValue(f *member.Field, v reflect.Value, at Sent, depth int
 			addStruct(f.Row, v.Index(i), at.Name+"."+strconv.Itoa(i), at.Pattern+".*")
 		}
 	case !v.IsNil():
-		l.add(place{f}, Sent{at.Name, at.Pattern, true})
+		l.add(place{f}, Sent{Name: at.Name, Pattern: at.Pattern, isHolder: true, isList: true})
 	}
 }
 

@@ -20,7 +20,8 @@ type receiver struct {
 	actor string // "" stands for any actor
 }
 
-// receiversOf returns those of an offer. A button can send its form to the handler of another form, which only a whole address identifies.
+// receiversOf returns those of an offer. Only a whole address identifies the handler of another form, to which a button can send its own,
+// or that of a form element that the application has written. A relative one would fit each handler that has the page as its Answer.Again.
 func receiversOf(o form.Offer, at Place) (all []receiver) {
 	for i, text := range slices.Concat(o.Actions, o.Others) {
 		action := parseAddress(text)
@@ -29,6 +30,8 @@ func receiversOf(o form.Offer, at Place) (all []receiver) {
 		case !isRelative(action) && i >= len(o.Actions):
 			r.form = ""
 		case !isRelative(action):
+		case o.Form == "":
+			continue
 		case at.Page == "":
 			r.actor = at.Actor
 		default:
