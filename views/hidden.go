@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"html"
 	"maps"
+	"net/url"
+	"slices"
 
 	"github.com/a-h/templ"
 
@@ -51,7 +53,7 @@ func (c *formComponent) keepSentHidden(ctx context.Context, f frame, children te
 		return content, nil
 	}
 	e := editor{text: content}
-	e.replace(0, 0, changeNotice(ctx, f.page.Address, newer))
+	e.replace(0, 0, changeNotice(ctx, f.page.Address, sent.Values, newer))
 	for t := range tags(content) {
 		name, _ := t.attribute(content, "name")
 		if _, isNewer := newer[name]; isNewer && kindOf(content, t) == "hidden" {
@@ -72,9 +74,9 @@ func takesEntries(content []byte) bool {
 }
 
 // singleHidden returns the values of the hidden inputs that can say what a form is about, and that share their name with no other control.
-// It leaves out the id, which decides in which form an outcome is shown.
+// It leaves out those of widgets, and the id, which decides in which form an outcome is shown.
 func (c *formComponent) singleHidden(content []byte) map[string]string {
-	values, isSeen := map[string]string{}, map[string]bool{}
+	values, isSeen := map[string]string{}, namesInWidgets(content)
 	for control := range controls(content) {
 		switch name := control.name; {
 		case isSeen[name]:
@@ -87,12 +89,51 @@ func (c *formComponent) singleHidden(content []byte) map[string]string {
 	return values
 }
 
+// namesInWidgets returns the names of the elements that have the attribute data-ls-whole, or are in such an element.
+func namesInWidgets(content []byte) map[string]bool {
+	names := map[string]bool{}
+	var open openElements // from the wrapper inwards
+	for t := range tags(content) {
+		if _, isWrapper := t.attribute(content, "data-ls-whole"); len(open) == 0 && !isWrapper {
+			continue
+		}
+		var isInside bool
+		if open, isInside = open.after(t); !isInside { // a wrapper without an end tag ends with its parent
+			open = nil
+		}
+		if name, ok := t.attribute(content, "name"); ok {
+			names[name] = true
+		}
+	}
+	return names
+}
+
 // changeNotice tells a visitor without JavaScript that a form has newer hidden values. Its link opens another tab, so the entries stay.
 // The client reads the values, and shows its own alert.
-func changeNotice(ctx context.Context, page string, newer map[string]string) string {
+func changeNotice(ctx context.Context, page string, sent url.Values, newer map[string]string) string {
+	var alert string
+	if hasChanged(page, sent, newer) {
+		alert = `<p role="alert">` + html.EscapeString(Translate(ctx, textChanged)) + ` <a href="` + html.EscapeString(string(templ.URL(page))) +
+			`" target="_blank">` + html.EscapeString(Translate(ctx, textShowNew)) + `</a></p>`
+	}
 	values, _ := json.Marshal(newer) // it has only strings
-	return `<noscript data-ls-newer="` + html.EscapeString(string(values)) + `"><p role="alert">` + html.EscapeString(Translate(ctx, textChanged)) +
-		` <a href="` + html.EscapeString(string(templ.URL(page))) + `" target="_blank">` + html.EscapeString(Translate(ctx, textShowNew)) + `</a></p></noscript>`
+	return `<noscript data-ls-newer="` + html.EscapeString(string(values)) + `">` + alert + `</noscript>`
+}
+
+// hasChanged reports whether the page would now have other hidden values than the sent ones. The newer ones were rendered for the POST,
+// which lacks what the page has taken from its own request. So a value that is missing is no change, and neither is one that the page's query
+// has under the same name. The client needs no such rule, because it fetches the page.
+func hasChanged(page string, sent url.Values, newer map[string]string) bool {
+	var query url.Values
+	if address, err := url.Parse(page); err == nil {
+		query = address.Query()
+	}
+	for name, value := range newer {
+		if value != "" && !slices.Contains(query[name], sent.Get(name)) {
+			return true
+		}
+	}
+	return false
 }
 
 // renderWithoutOutcome renders the content of the open form a second time, without the rows and the entries of the request. It also returns

@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strings"
@@ -69,6 +70,40 @@ func TestS46_AnswerHasNewHiddenValuesThatNoEntryDependsOn(t *testing.T) {
 	}
 	if got := s.open().set("name", "Ben").press("preview").values.Get("notes"); got != "BEN" {
 		t.Errorf("a hidden value that follows from an entry is %q", got)
+	}
+
+	s.content = func(w *editTemplate, p patron) {
+		fmt.Fprintf(w, `<div data-ls-whole><p><input type="hidden" name="level" value="%d"></p></div>`, p.Level)
+		fmt.Fprintf(w, `<input type="hidden" name="notes" value="%d">`, p.Level)
+		nameAndEmail(w, p)
+	}
+	ben := s.open().set("name", "Ben")
+	s.change(func(p *patron) { p.Level = 3 })
+	if got := ben.submit(422).values; got.Get("level") != "3" || got.Get("notes") != "2" {
+		t.Errorf("a hidden value in a widget is %q, and one behind it is %q", got.Get("level"), got.Get("notes"))
+	}
+}
+
+// Again gets the POST, which lacks the query of the page.
+func TestS46_HiddenValueFromTheQueryOfThePageIsKeptAndIsNoChange(t *testing.T) {
+	for _, tc := range []struct{ parameter, otherwise string }{{"next", ""}, {"buyer", "/"}} {
+		s := newPurchaseSite(t, "Handle")
+		show := func(r *http.Request) (templ.Component, error) {
+			back := cmp.Or(r.URL.Query().Get(tc.parameter), tc.otherwise)
+			fields := `<input type="hidden" name="buyer" value="` + back + `">` + titleField
+			return objectWith(purchaseForm.Form(s.action, views.FormAttrs(templ.Attributes{"id": "purchase"})), fields), nil
+		}
+		refuse := web.HandleCommand(s.live, purchaseForm, func(http.ResponseWriter, *http.Request, purchase) error {
+			return actors.Reject("wrong", "Wrong password.")
+		}, web.Answer{Stay: true, Again: show})
+		page := body(get(t, s.live.Page(show), "/?"+tc.parameter+"=/orders", nil))
+		for range 2 {
+			page = body(post(t, refuse, s.action, hiddenIn(t, page)+"buyer=/orders&title=Desk", nil))
+			parsed(t, page).expect(t, "[name=buyer]", "value", "/orders")
+			if !strings.Contains(page, "Wrong password.") || strings.Contains(page, "This form has changed") {
+				t.Errorf("with the parameter %s: %s", tc.parameter, page)
+			}
+		}
 	}
 }
 
