@@ -110,6 +110,26 @@ func TestImportAsksWhatIsAmbiguousWithoutJavaScript(t *testing.T) {
 	}, idle)
 }
 
+func TestImportGoesOnInATabThatHasShownAnEarlierCheck(t *testing.T) {
+	withSite(t, func(t *testing.T, s site) {
+		const form = "#import form"
+		first := checkCSV(s.ada, contactList, "Email,Level\na@x,low")
+		withScript, withoutScript := s.ada.Get(first.URL()), s.ada.Load(first.URL())
+		withScript.Form(form).Fill("columns.1.field", "sku")
+		step := first.Form(form).Values().Get("step")
+		first.Form(form).Fill("columns.1.field", "sku").Press("#import-confirm")
+		withScript.Wait(`#import[data-state=checked] [name=step]:not([value="` + step + `"])`)
+		want(t, "alert with JavaScript", withScript.Form(form).Alert(), "")
+
+		withoutScript.Form(form).Fill("columns.1.field", "sku").Press("#import-confirm")
+		wantPart(t, "alert without JavaScript", withoutScript.Form(form).Alert(), "This import was changed in another window.")
+		want(t, "rows after the refusal", s.count("contacts"), 0)
+		withoutScript.Form(form).Press("#import-confirm")
+		withScript.Wait("#import[data-state=done]")
+		want(t, "rows with the newer settings", s.count("contacts WHERE sku = 'low'"), 1)
+	})
+}
+
 func TestImportFindsOnlyTheLabelsOfItsScope(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
 		s.addCategories()

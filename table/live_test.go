@@ -131,7 +131,7 @@ func TestExportAndFileAreRefusedWithoutARule(t *testing.T) {
 		s.attachPDF("March")
 		want(t, "export is refused", s.isRefused(s.ada, acme+"/bills.csv", ""), true)
 		want(t, "file is refused", s.isRefused(s.ada, pdfOfFirstBill, ""), true)
-	}, idle, func(p *program) { p.rules = nil })
+	}, idle, func(p *program) { p.types, p.rules = actors.Rules(p.rules...).Types, nil })
 }
 
 func TestChoicesOfferTheRowsOfTheirScopeWithAnExactMatchFirst(t *testing.T) {

@@ -50,6 +50,7 @@ type site struct {
 
 // program is what a site is made of. A test can change it before the site opens.
 type program struct {
+	types   []actors.AnyType // besides those of the rules
 	rules   []actors.Rule
 	imports map[string]table.Import
 	routes  []func(site, table.Router)
@@ -133,7 +134,7 @@ func (s *site) open(p *program) {
 	must(t, err)
 	logger := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
 	s.rt, err = runtime.Open(ctx, db.Store, runtime.Config{
-		Jobs: s.engine.Jobs(), Policy: actors.Rules(slices.Concat(p.rules, s.engine.Rules())...),
+		Types: p.types, Jobs: s.engine.Jobs(), Policy: actors.Rules(slices.Concat(p.rules, s.engine.Rules())...),
 		InstallTriggers: !p.isIdle, Logger: logger,
 	})
 	must(t, err)
