@@ -67,7 +67,7 @@ func TestS25_WriteKeepsAFileIfARowMayNameIt(t *testing.T) {
 		n, err := db.insert(r, tx, memoInput{scan.Key})
 		db.loseCommit.Store(failure == nil)
 		return n, cmp.Or(failure, err)
-	}, memoStays)
+	}, web.Answer{Stay: true})
 	send := func(status, stored int) {
 		t.Helper()
 		w := post(t, write, "/scan", scanBegins+"text"+scanEnds, header{
