@@ -300,15 +300,14 @@ func (h hotel) hasLockWait() (waits bool) {
 	return waits
 }
 
-// cross sends a request that must be stored, and does other work between its read and its write.
-func (h hotel) cross(live *web.Live, route bookingRoute, s bookingSaver, r *http.Request, other func(http.Handler)) {
+// cross sends a request that must be stored, and does other work between its read and its write. Another edit needs another
+// process, because the database does not show a wait in the queue of this one.
+func (h hotel) cross(live *web.Live, route bookingRoute, s bookingSaver, r *http.Request, other func()) {
 	h.t.Helper()
-	c := &crossing{hotel: h}
+	c := &crossing{hotel: h, other: other}
 	s.pause = c.pause
-	handler := route(live, s)
-	c.other = func() { other(handler) }
 	r.Header.Set(crossedHeader, "yes")
-	h.wantSaved(handler, r)
+	h.wantSaved(route(live, s), r)
 	c.others.Wait()
 }
 
@@ -322,7 +321,7 @@ func TestE7_EditKeepsWhatWasSavedAfterItsRead(t *testing.T) {
 		"lock of row":   {first: `UPDATE bookings SET room = room WHERE id = $id`},
 	}
 	inHotels(t, memoDialects, func(t *testing.T, h hotel) {
-		live := h.process(t).live(t)
+		live, second := h.process(t).live(t), h.process(t).live(t)
 		for way, route := range h.routes() {
 			for name, s := range savers {
 				if way != "sql" && s.changeError == nil { // the ways differ in how errors arrive
@@ -330,8 +329,8 @@ func TestE7_EditKeepsWhatWasSavedAfterItsRead(t *testing.T) {
 				}
 				t.Run(way+"/"+name, func(t *testing.T) {
 					h := h.in(t)
-					h.cross(live, route, s, bookingRequest(1, newGuest), func(same http.Handler) { h.wantSaved(same, bookingRequest(1, newNote)) })
-					h.cross(live, route, s, bookingRequest(2, newGuest), func(http.Handler) { h.runJob(`UPDATE bookings SET note = 'late' WHERE id = 2`) })
+					h.cross(live, route, s, bookingRequest(1, newGuest), func() { h.wantSaved(route(second, s), bookingRequest(1, newNote)) })
+					h.cross(live, route, s, bookingRequest(2, newGuest), func() { h.runJob(`UPDATE bookings SET note = 'late' WHERE id = 2`) })
 					h.wantRows(t, `bookings WHERE guest = 'Ann' AND note = 'late'`, 2)
 				})
 			}
@@ -344,8 +343,8 @@ func TestE7_EditThatLocksAnotherRowKeepsAnEditWithoutLocks(t *testing.T) {
 	inHotels(t, memoDialects, func(t *testing.T, h hotel) {
 		withoutLocks := h.serve(bookingSaver{})
 		h.wantSaved(withoutLocks, bookingRequest(0, newNote))
-		move := bookingSaver{afterApply: `UPDATE rooms SET saves = saves WHERE id = 2`}
-		h.cross(h.process(t).live(t), routeWith(runInSQL), move, bookingRequest(1, newRoom), func(http.Handler) {
+		move := bookingSaver{afterApply: `UPDATE rooms SET saves = saves WHERE id = 2`, checksRoom: true}
+		h.cross(h.process(t).live(t), routeWith(runInSQL), move, bookingRequest(1, newRoom), func() {
 			h.wantSaved(withoutLocks, bookingRequest(1, newNote))
 		})
 		h.wantRows(t, `bookings WHERE room = 2 AND note = 'late'`, 1)
@@ -387,7 +386,7 @@ func (h hotel) savePairs(one, other http.Handler) {
 func TestE7_SimultaneousEditsLoseNoChange(t *testing.T) {
 	savers := map[string]bookingSaver{
 		"no lock":           {},
-		"lock of other row": {afterApply: `UPDATE rooms SET saves = saves WHERE id = 2`},
+		"lock of other row": {first: `UPDATE rooms SET saves = saves WHERE id = 2`},
 		"shared counter":    {last: `UPDATE rooms SET saves = saves + 1 WHERE id = 2`},
 		"read of all rows":  {afterApply: `SELECT count(*) FROM bookings WHERE guest = 'Cy'`},
 	}
@@ -437,15 +436,18 @@ func (h hotel) moveIntoHeldRoom(route http.Handler, lock, code string) {
 }
 
 func TestE7_FunctionThatLocksARoomSeesItsBookings(t *testing.T) {
-	const lockRow = `SELECT id FROM rooms WHERE id = 2 FOR UPDATE`
+	const lockRow, count = `SELECT id FROM rooms WHERE id = 2 FOR UPDATE`, `UPDATE rooms SET saves = saves + 1 WHERE id = 2`
 	inHotels(t, []string{"postgres", "mysql"}, func(t *testing.T, h hotel) {
 		type locks struct{ theirs, ours string }
-		cases := map[string]locks{"row": {theirs: lockRow}, "update": {lockRow, `UPDATE rooms SET saves = saves WHERE id = 2`}}
+		cases := map[string]locks{"row": {theirs: lockRow}, "update": {lockRow, count}}
 		routes := h.routes()
 		if h.dialect == "postgres" {
 			h.exec(`CREATE FUNCTION lock_row() RETURNS int LANGUAGE sql BEGIN ATOMIC ` + lockRow + `; END`)
 			h.exec(`CREATE FUNCTION lock_name() RETURNS void LANGUAGE sql AS 'SELECT pg_advisory_xact_lock(2)'`)
 			h.exec(`CREATE FUNCTION lock_table() RETURNS void LANGUAGE sql AS 'LOCK rooms IN EXCLUSIVE MODE'`)
+			h.exec(`CREATE FUNCTION "lockRoom"() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN public.LOCK_ROW (); END'`)
+			h.exec(`CREATE VIEW locked_rooms AS SELECT id FROM rooms FOR UPDATE`)
+			cases["view"], cases["nested function"] = locks{lockRow, `SELECT id FROM locked_rooms WHERE id = 2`}, locks{lockRow, `SELECT "lockRoom"()`}
 			cases["advisory"], cases["table"] = locks{theirs: `SELECT pg_advisory_xact_lock(2)`}, locks{theirs: `LOCK rooms IN EXCLUSIVE MODE`}
 		}
 		live := h.process(t).live(t)
@@ -470,28 +472,46 @@ func TestE7_FunctionThatLocksARoomSeesItsBookings(t *testing.T) {
 			for _, kind := range []string{"row", "name", "table"} {
 				test("stored function/"+kind, routes["sql"], locks{theirs: `SELECT lock_` + kind + `()`})
 			}
-			h.exec(`DROP FUNCTION lock_row, lock_name, lock_table`)
 			test("connection", routeWith(runOnConn), cases["row"])
 		}
 	})
 }
 
 func TestE7_TriggerThatLocksARoomSeesItsBookings(t *testing.T) {
+	const lockRow = `PERFORM FROM rooms WHERE id = NEW.room FOR NO KEY UPDATE`
 	h := openHotel(t, "postgres")
-	h.exec(`CREATE FUNCTION check_room() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-		PERFORM FROM rooms WHERE id = NEW.room FOR NO KEY UPDATE;
-		ASSERT (SELECT count(*) FROM bookings WHERE room = NEW.room) = 1;
-		RETURN NULL; END $$`)
 	route := h.serve(bookingSaver{})
-	for _, when := range []string{"IMMEDIATE", "DEFERRED"} {
-		t.Run(when, func(t *testing.T) {
+	for name, c := range map[string]struct{ when, lock string }{
+		"immediate": {"IMMEDIATE", lockRow},
+		"deferred":  {"DEFERRED", lockRow},
+		"update":    {"IMMEDIATE", `UPDATE rooms SET saves = saves + 1 WHERE id = NEW.room`},
+	} {
+		t.Run(name, func(t *testing.T) {
 			h := h.in(t)
-			h.exec(`DROP TRIGGER IF EXISTS check_room ON bookings; CREATE CONSTRAINT TRIGGER check_room AFTER UPDATE ON bookings INITIALLY ` + when + `
+			h.exec(`CREATE OR REPLACE FUNCTION check_room() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN ` + c.lock + `;
+				ASSERT (SELECT count(*) FROM bookings WHERE room = NEW.room) = 1;
+				RETURN NULL; END $$`)
+			h.exec(`DROP TRIGGER IF EXISTS check_room ON bookings; CREATE CONSTRAINT TRIGGER check_room AFTER UPDATE ON bookings INITIALLY ` + c.when + `
 				FOR EACH ROW WHEN (NEW.room = 2) EXECUTE FUNCTION check_room()`)
 			h.wantSaved(route, bookingRequest(0, newNote)) // which takes no lock
 			h.moveIntoHeldRoom(route, `SELECT FROM rooms WHERE id = 2 FOR NO KEY UPDATE`, web.CodeFailed)
 		})
 	}
+}
+
+// The foreign key of the log locks a booking, and the first message to an actor takes an advisory lock.
+func TestE7_StoredFunctionOutOfReachKeepsTheIsolation(t *testing.T) {
+	h := openHotel(t, "postgres")
+	h.exec(`CREATE FUNCTION nightly() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+		PERFORM pg_advisory_xact_lock(99) FROM bookings FOR UPDATE; RETURN NULL; END $$`)
+	h.exec(`CREATE TRIGGER nightly AFTER UPDATE ON rooms EXECUTE FUNCTION nightly()`)
+	p := h.process(t)
+	s := bookingSaver{first: `SELECT count(*) FROM rooms`, last: `INSERT INTO booking_log VALUES ($id)`, send: func(r *http.Request) error {
+		_, err := fixture.Add.TellTx(r.Context(), p, web.TxOf(r), fixture.Carts.Ref("a"), fixture.AddItem{SKU: "mug", Qty: 1})
+		return err
+	}}
+	h.cross(p.live(t), routeWith(runInSQL), s, bookingRequest(2, newGuest), func() { h.runJob(`UPDATE bookings SET note = 'late' WHERE id = 2`) })
+	h.wantRows(t, `bookings WHERE guest = 'Ann' AND note = 'late'`, 1)
 }
 
 func TestE7_FunctionThatRunsAgainHasItsEffectsOnce(t *testing.T) {

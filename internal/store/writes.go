@@ -42,8 +42,8 @@ type RowsWrite struct {
 
 // Edit marks a RowsWrite that must not overwrite what another transaction commits between its read and its write (E7).
 type Edit struct {
-	Form string // the store expects the edits of one form to run the same statements
-	Path string // of the request, which usually names the record
+	Form   string // the store expects the edits of one form to run the same statements
+	Record string // tells records apart as well as the request does
 }
 
 // Written is what is stored under the key of a RowsWrite.

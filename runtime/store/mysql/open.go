@@ -106,7 +106,7 @@ type engine struct {
 
 	readers *sql.DB // for ReadRows, with the settings of the application: its pool, or a second one for its DSN
 	writers *sql.DB // the same for WriteRows
-	edits   writes.EditForms
+	edits   writes.EditQueues
 	mariaDB bool
 
 	installation string // random id that the schema got when it was installed

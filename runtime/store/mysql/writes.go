@@ -36,9 +36,9 @@ func (s *engine) WriteRows(ctx context.Context, rows store.RowsWrite) (written s
 	if rows.Edit == nil {
 		err = s.attempts(ctx, try)
 	} else {
-		s.edits.Of(rows.Edit).Retry(ctx, s.cfg.Limit, func(n int) bool {
+		err = s.edits.Retry(ctx, rows.Edit, s.cfg.Limit, func() bool { return false }, func(n int) (bool, error) {
 			k := classify(try())
-			return !errors.Is(err, store.ErrUnclear) && (k == retryable || k == broken && n < tries)
+			return !errors.Is(err, store.ErrUnclear) && (k == retryable || k == broken && n < tries), err
 		})
 	}
 	if err != nil {

@@ -9,19 +9,22 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
-	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
 )
 
 var (
 	editBegin       = declare("EditBegin")
-	editLockPath    = declare("EditLockPath")
+	editLockRecord  = declare("EditLockRecord")
 	editRunTriggers = declare("EditRunTriggers")
 	editCheckLevel  = declare("EditCheckLevel")
 )
@@ -31,42 +34,80 @@ var (
 	errHiddenConflict = errors.New("a statement has lost against another transaction, and the function has not returned that error")
 )
 
+// lockWaitPerTry, times the number of the try, limits each wait of a try that locks tables. Their other writers wait behind it.
+const lockWaitPerTry = 50 * time.Millisecond
+
+// writeEdit runs the tries of an edit. With a snapshot, it can never write a row that others change all the time. So after
+// writes.PoliteTries it locks the tables in which it has lost, before it takes the snapshot. A row cannot be locked that early.
 func (s *engine) writeEdit(ctx context.Context, rows store.RowsWrite) (written store.Written, err error) {
-	form, path := s.edits.Of(rows.Edit), s.lockNumber(store.Key{Type: "edit/", ID: rows.Edit.Path})
-	hasSnapshot := form.TookNoLock.Load()
-	form.Retry(ctx, s.cfg.Limit, func(try int) bool {
-		written, err = s.tryWriteRows(ctx, rows, &editTry{hasSnapshot: hasSnapshot, path: path})
+	record := s.lockNumber(store.Key{Type: "edit/", ID: rows.Edit.Record})
+	_, hasSnapshot := s.lockFreeForms.Load(rows.Edit.Form)
+	var busy []string
+	err = s.edits.Retry(ctx, rows.Edit, s.cfg.Limit, func() bool { return !hasSnapshot }, func(n int) (again bool, err error) {
+		try := &editTry{hasSnapshot: hasSnapshot, record: record}
+		if hasSnapshot && n > writes.PoliteTries {
+			try.tables, try.lockWait = busy, time.Duration(n)*lockWaitPerTry
+		}
+		written, err = s.tryWriteRows(ctx, rows, try)
 		if errors.Is(err, errWrongLevel) {
 			hasSnapshot = !hasSnapshot
-			form.TookNoLock.Store(hasSnapshot)
-			return true
+			s.guessLevel(rows.Edit.Form, hasSnapshot)
+			return true, err
 		}
-		return mayPassNextTime(err, try)
+		_ = try.noteError("", err) // of BEGIN or COMMIT
+		busy = try.busyTables(busy)
+		if try.lacksLock(err) {
+			return true, fmt.Errorf("%w: lock the tables of an edit: %s", store.ErrTransient, err.Error())
+		}
+		return mayPassNextTime(err, n), err
 	})
 	return written, err
+}
+
+// guessLevel sets the level at which the next edit of a form begins.
+func (s *engine) guessLevel(form string, hasSnapshot bool) {
+	if hasSnapshot {
+		s.lockFreeForms.Store(form, true)
+	} else {
+		s.lockFreeForms.Delete(form)
+	}
 }
 
 // editTry is what one try of an edit adds to a write. All of its statements travel with BEGIN or COMMIT. For another write it is nil, and
 // adds nothing.
 type editTry struct {
-	hasSnapshot bool  // the level is REPEATABLE READ, and not the application's
-	path        int64 // the advisory lock for store.Edit.Path
+	hasSnapshot bool          // the level is REPEATABLE READ, and not the application's
+	record      int64         // the advisory lock for store.Edit.Record
+	tables      []string      // to lock before the snapshot, as statements spell them
+	lockWait    time.Duration // applies only with tables
 
-	// What the statements of the function have shown.
-	locks, hasUnseen, hasLost atomic.Bool
+	hasBegun   bool // the function was called
+	statements editStatements
+	loss       atomic.Pointer[loss] // the first one
 }
 
-func (e *editTry) begin() statement {
-	if e != nil && e.hasSnapshot {
-		return editBegin
+// loss is the error of a statement that has lost against another transaction.
+type loss struct {
+	text string
+	err  error
+}
+
+func (e *editTry) begin(p *pipe) {
+	if e == nil || !e.hasSnapshot {
+		p.add(writeBegin, nil)
+		return
 	}
-	return writeBegin
+	p.add(editBegin, nil)
+	if len(e.tables) > 0 { // neither statement takes the snapshot, or can have parameters
+		p.addText(fmt.Sprint("SET LOCAL lock_timeout = ", e.lockWait.Milliseconds()), nil)
+		p.addText("LOCK TABLE "+strings.Join(e.tables, ", ")+" IN EXCLUSIVE MODE", nil) // a weaker mode would deadlock with FOR UPDATE
+	}
 }
 
-// lockPath keeps two edits of one record apart if the function of one locks other rows, but not the one that it edits.
-func (e *editTry) lockPath(p *pipe) {
+// lockRecord keeps two edits of one record apart if the function of one locks other rows, but not the one that it edits.
+func (e *editTry) lockRecord(p *pipe) {
 	if e != nil {
-		p.add(editLockPath, nil, e.hasSnapshot, e.path)
+		p.add(editLockRecord, nil, e.hasSnapshot, e.record)
 	}
 }
 
@@ -74,6 +115,7 @@ func (e *editTry) watchTx(tx pgx.Tx) pgx.Tx {
 	if e == nil {
 		return tx
 	}
+	e.hasBegun = true
 	return watchedTx{tx, e}
 }
 
@@ -84,21 +126,36 @@ func (e *editTry) watchConn(c *stdlib.Conn) driver.Conn {
 	return watchedConn{c, e}
 }
 
-func (e *editTry) noteStatement(text string) {
-	switch {
-	case e.locks.Load():
-	case !strings.ContainsAny(text, " \t\n"): // the name of a prepared statement
-		e.hasUnseen.Store(true)
-	case takesLock(text):
-		e.locks.Store(true)
-	}
-}
-
-func (e *editTry) noteError(err error) error {
-	if e != nil && actionError(err) == store.ConflictError {
-		e.hasLost.Store(true)
+// noteError returns the error of a statement.
+func (e *editTry) noteError(text string, err error) error {
+	if e != nil && err != nil && (actionError(err) == store.ConflictError || e.lacksLock(err)) {
+		e.loss.CompareAndSwap(nil, &loss{text, err})
 	}
 	return err
+}
+
+// lacksLock reports whether the try has failed only because it locks tables: it has waited for lockWait, or the store cannot lock them, as
+// if the function reaches them through a role or a search path of its own.
+func (e *editTry) lacksLock(err error) bool {
+	return len(e.tables) > 0 && (code(err) == "55P03" || !e.hasBegun && code(err) != "" && !readOnly(err)) // lock_not_available
+}
+
+// busyTables returns the tables that the next try may lock, given those of earlier tries. If this try has not got a lock, there are none, so
+// that the next one waits as long as it takes and delays no other writer.
+func (e *editTry) busyTables(earlier []string) []string {
+	lost := e.loss.Load()
+	if lost == nil {
+		return earlier
+	}
+	cause, ok := errors.AsType[*pgconn.PgError](lost.err)
+	if !ok || cause.Code != "40001" { // serialization_failure
+		return nil
+	}
+	tables := tablesWrittenBy(cause.Where) // by a trigger or a stored function
+	if tables == nil {
+		tables = tablesWrittenBy(withoutLiterals(lost.text))
+	}
+	return slices.Compact(slices.Sorted(slices.Values(append(tables, earlier...))))
 }
 
 // judge returns the outcome of the function, whose error is err. What it has decided counts only at the right level and without a conflict.
@@ -106,16 +163,16 @@ func (e *editTry) judge(err error) error {
 	switch {
 	case e == nil, errors.Is(err, store.ErrWriteEnded):
 		return err
-	case e.hasSnapshot && e.locks.Load():
+	case e.hasSnapshot && e.statements.takeLock():
 		return errWrongLevel
-	case e.hasLost.Load() && !conflict(err):
+	case e.loss.Load() != nil && !conflict(err):
 		return &store.ActionFailed{Cause: errHiddenConflict, Conflict: true}
 	}
 	return err
 }
 
 // needsCheck reports whether only the server can tell if the function has taken a lock.
-func (e *editTry) needsCheck() bool { return e != nil && !e.locks.Load() }
+func (e *editTry) needsCheck() bool { return e != nil && !e.statements.takeLock() }
 
 func (e *editTry) runDeferredTriggers(p *pipe) {
 	if e.needsCheck() {
@@ -126,35 +183,11 @@ func (e *editTry) runDeferredTriggers(p *pipe) {
 // checkLevel queues a statement for whose error isWrongLevel is true.
 func (e *editTry) checkLevel(p *pipe) {
 	if e.needsCheck() {
-		p.add(editCheckLevel, nil, e.hasSnapshot, e.hasUnseen.Load(), e.path, rowLock, advisoryLock)
+		written, calls := e.statements.names()
+		p.add(editCheckLevel, nil, e.hasSnapshot, e.record, len(e.tables) > 0, written, calls, rowLock, advisoryLock)
 	}
 }
 
 func isWrongLevel(err error) bool {
 	return code(err) == "22P02" && strings.Contains(err.Error(), "the edit runs again") // invalid_text_representation, see the statement
-}
-
-// Patterns for SQL in lower case, which Go and the server read alike.
-const (
-	rowLock      = `\Wfor\s+(no\s+key\s+update|update|key\s+share|share)(\W|$)`
-	advisoryLock = `pg_(try_)?advisory_(xact_)?lock`
-)
-
-var (
-	literalOrComment = regexp.MustCompile(`"[^"]*"|'[^']*'|--.*|(?s:/\*.*?\*/)`)
-	explicitLock     = regexp.MustCompile(rowLock + `|` + advisoryLock + `|(^|;)\s*lock\s`)
-	onlyAssignment   = regexp.MustCompile(`\sset\s+("?\w+"?)\s*=\s*("?\w+"?)\s+where\s`)
-)
-
-// takesLock reports whether a statement asks for a lock. An UPDATE that assigns a column to itself does: it is how SQL that also runs on
-// SQLite locks a row.
-func takesLock(text string) bool {
-	text = literalOrComment.ReplaceAllStringFunc(strings.ToLower(text), func(part string) string {
-		if part[0] == '"' { // a name, which may contain a quote
-			return part
-		}
-		return " "
-	})
-	sides := onlyAssignment.FindStringSubmatch(text)
-	return sides != nil && sides[1] == sides[2] || explicitLock.MatchString(text)
 }

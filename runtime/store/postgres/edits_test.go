@@ -35,16 +35,19 @@ func TestE7_LevelOfAnEditFollowsItsLocks(t *testing.T) {
 	levelsOfEdit(t, s, "", `CREATE TEMPORARY TABLE t (id int PRIMARY KEY, n int, "it's" int)`)
 	const committed, snapshot = "read committed", "repeatable read"
 	for text, locks := range map[string]bool{
-		`SELECT n FROM t`:                                      false,
-		`SELECT 'waits for update' -- FOR UPDATE`:              false,
-		`SELECT n AS lock FROM t /* ; LOCK t */`:               false,
-		`UPDATE t SET n = n + 1 WHERE id = 1`:                  false,
-		`UPDATE t SET n = id WHERE id = 1`:                     false,
-		"SELECT n FROM t WHERE id IN (1)FOR\n\tNO KEY UPDATE;": true,
-		`SELECT "it's" FROM t for share /* it's */`:            true,
-		`SELECT pg_try_advisory_xact_lock_shared(1)`:           true,
-		`/* all */ LOCK TABLE t`:                               true,
-		"UPDATE t AS a SET \"n\"=\"n\"\nWHERE id = 1":          true,
+		`SELECT n FROM t`:                                          false,
+		`SELECT 'waits for update' -- FOR UPDATE`:                  false,
+		`SELECT n AS lock FROM t /* ; LOCK t */`:                   false,
+		`UPDATE t SET n = n + 1 WHERE id = 1`:                      false,
+		"SELECT n FROM t WHERE id IN (1)FOR\n\tNO KEY UPDATE;":     true,
+		`SELECT "it's" FROM t for share /* it's */`:                true,
+		`SELECT pg_try_advisory_xact_lock_shared(1)`:               true,
+		`/* all */ LOCK TABLE t`:                                   true,
+		`INSERT INTO t SELECT max(n) FROM t HAVING false`:          false,
+		`UPDATE t SET n = 1; DELETE FROM t`:                        false,
+		"update\nONLY \"t\" SET n = 1; SELECT n FROM t":            true,
+		`WITH a AS (DELETE FROM pg_temp.t) SELECT 1; TABLE t`:      true,
+		`DELETE FROM t; UPDATE t SET n = (SELECT count(*) FROM t)`: true,
 	} {
 		first, later := []string{committed, snapshot}, []string{snapshot}
 		if locks {

@@ -5,6 +5,7 @@ package postgres
 import (
 	"context"
 	"database/sql/driver"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -26,54 +27,59 @@ func (t watchedTx) Begin(ctx context.Context) (pgx.Tx, error) {
 }
 
 func (t watchedTx) Conn() *pgx.Conn {
-	t.edit.hasUnseen.Store(true)
+	t.edit.statements.noteUnseen()
 	return t.Tx.Conn()
 }
 
 func (t watchedTx) Exec(ctx context.Context, text string, args ...any) (pgconn.CommandTag, error) {
-	t.edit.noteStatement(text)
+	t.edit.statements.note(text)
 	tag, err := t.Tx.Exec(ctx, text, args...)
-	return tag, t.edit.noteError(err)
+	return tag, t.edit.noteError(text, err)
 }
 
 func (t watchedTx) Query(ctx context.Context, text string, args ...any) (pgx.Rows, error) {
-	t.edit.noteStatement(text)
+	t.edit.statements.note(text)
 	rows, err := t.Tx.Query(ctx, text, args...)
-	return watchedRows{rows, t.edit}, t.edit.noteError(err)
+	return watchedRows{rows, t.edit, text}, t.edit.noteError(text, err)
 }
 
 func (t watchedTx) QueryRow(ctx context.Context, text string, args ...any) pgx.Row {
-	t.edit.noteStatement(text)
-	return watchedRow{t.Tx.QueryRow(ctx, text, args...), t.edit}
+	t.edit.statements.note(text)
+	return watchedRow{t.Tx.QueryRow(ctx, text, args...), t.edit, text}
 }
 
 func (t watchedTx) SendBatch(ctx context.Context, b *pgx.Batch) pgx.BatchResults {
+	var texts []string
 	for _, queued := range b.QueuedQueries {
-		t.edit.noteStatement(queued.SQL)
+		t.edit.statements.note(queued.SQL)
+		texts = append(texts, queued.SQL)
 	}
-	return watchedBatch{t.Tx.SendBatch(ctx, b), t.edit}
+	return watchedBatch{t.Tx.SendBatch(ctx, b), t.edit, strings.Join(texts, "\n;")}
 }
 
 type watchedRows struct {
 	pgx.Rows
 	edit *editTry
+	text string
 }
 
-func (r watchedRows) Err() error { return r.edit.noteError(r.Rows.Err()) }
+func (r watchedRows) Err() error { return r.edit.noteError(r.text, r.Rows.Err()) }
 
 type watchedRow struct {
 	pgx.Row
 	edit *editTry
+	text string
 }
 
-func (r watchedRow) Scan(into ...any) error { return r.edit.noteError(r.Row.Scan(into...)) }
+func (r watchedRow) Scan(into ...any) error { return r.edit.noteError(r.text, r.Row.Scan(into...)) }
 
 type watchedBatch struct {
 	pgx.BatchResults
 	edit *editTry
+	text string // of all statements
 }
 
-func (b watchedBatch) Close() error { return b.edit.noteError(b.BatchResults.Close()) }
+func (b watchedBatch) Close() error { return b.edit.noteError(b.text, b.BatchResults.Close()) }
 
 // watchedConn is the connection of a function that takes a *sql.Tx. A query reads its first row at once, so it returns a conflict itself.
 type watchedConn struct {
@@ -82,15 +88,15 @@ type watchedConn struct {
 }
 
 func (c watchedConn) ExecContext(ctx context.Context, text string, args []driver.NamedValue) (driver.Result, error) {
-	c.edit.noteStatement(text)
+	c.edit.statements.note(text)
 	result, err := c.Conn.ExecContext(ctx, text, args)
-	return result, c.edit.noteError(err)
+	return result, c.edit.noteError(text, err)
 }
 
 func (c watchedConn) QueryContext(ctx context.Context, text string, args []driver.NamedValue) (driver.Rows, error) {
-	c.edit.noteStatement(text)
+	c.edit.statements.note(text)
 	rows, err := c.Conn.QueryContext(ctx, text, args)
-	return rows, c.edit.noteError(err)
+	return rows, c.edit.noteError(text, err)
 }
 
 func (c watchedConn) PrepareContext(ctx context.Context, text string) (driver.Stmt, error) {

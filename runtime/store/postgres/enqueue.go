@@ -52,7 +52,7 @@ func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) 
 	case "42501": // insufficient_privilege
 		return fmt.Errorf("%w, or its role has no right on the store's tables: send the message before SET ROLE", actors.ErrForeignTransaction)
 	}
-	return translate("enqueue in a transaction", t.edit.noteError(err))
+	return translate("enqueue in a transaction", t.edit.noteError("", err))
 }
 
 func (s *engine) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {

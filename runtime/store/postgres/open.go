@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"regexp"
 	"strconv"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -111,8 +112,9 @@ type engine struct {
 	flushes    atomic.Int64 // under way
 	waitAgain  atomic.Int64 // until when, in nanoseconds, no flush waits for busy instances
 
-	edits        writes.EditForms
-	schemaHidden atomic.Bool // a function of WriteRows has switched to a role without USAGE on the schema
+	edits         writes.EditQueues
+	lockFreeForms sync.Map    // has the name of each form whose last edit has taken no lock
+	schemaHidden  atomic.Bool // a function of WriteRows has switched to a role without USAGE on the schema
 
 	gatherer *bus.Gatherer
 	reserve  reserve

@@ -86,12 +86,16 @@ type count struct {
 }
 
 func (p *pipe) add(st statement, each func(pgx.Rows) error, args ...any) {
-	if p.batch == nil {
-		p.batch = &pgx.Batch{}
-	}
 	text := p.store.texts[st]
 	if p.inAppTx {
 		text = p.store.appTexts[st]
+	}
+	p.addText(text, each, args...)
+}
+
+func (p *pipe) addText(text string, each func(pgx.Rows) error, args ...any) {
+	if p.batch == nil {
+		p.batch = &pgx.Batch{}
 	}
 	p.batch.Queue(text, args...)
 	p.results = append(p.results, each)

@@ -101,9 +101,9 @@ func (s *engine) tryWriteRows(ctx context.Context, rows store.RowsWrite, edit *e
 		w.release(err)
 	}()
 	claimed := 0
-	w.pipe.add(edit.begin(), nil)
+	edit.begin(w.pipe)
 	w.pipe.counted(writeClaim, &claimed, w.Key, w.Digest, s.offset.Load()+w.Keep.Microseconds())
-	edit.lockPath(w.pipe)
+	edit.lockRecord(w.pipe)
 	session := w.pipe.identify()
 	if err := w.pipe.sync(); err != nil {
 		return none, err
