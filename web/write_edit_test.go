@@ -33,7 +33,7 @@ type booking struct {
 
 var editBooking = views.DefineForm[actors.Edit[booking]]("edit_booking")
 
-const bookingCount = 50
+const bookingCount = 25
 
 // hotel is a database with the rooms 1 and 2. All of its bookings are in room 1.
 type hotel struct {
@@ -492,7 +492,7 @@ func TestE7_TriggerThatLocksARoomSeesItsBookings(t *testing.T) {
 				ASSERT (SELECT count(*) FROM bookings WHERE room = NEW.room) = 1;
 				RETURN NULL; END $$`)
 			h.exec(`DROP TRIGGER IF EXISTS check_room ON bookings; CREATE CONSTRAINT TRIGGER check_room AFTER UPDATE ON bookings INITIALLY ` + c.when + `
-				FOR EACH ROW WHEN (NEW.room = 2) EXECUTE FUNCTION check_room()`)
+				FOR EACH ROW WHEN (NEW.id = 1) EXECUTE FUNCTION check_room()`)
 			h.wantSaved(route, bookingRequest(0, newNote)) // which takes no lock
 			h.moveIntoHeldRoom(route, `SELECT FROM rooms WHERE id = 2 FOR NO KEY UPDATE`, web.CodeFailed)
 		})

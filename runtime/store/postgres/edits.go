@@ -26,6 +26,7 @@ var (
 	editBegin       = declare("EditBegin")
 	editLockRecord  = declare("EditLockRecord")
 	editRunTriggers = declare("EditRunTriggers")
+	editNoJIT       = declare("EditNoJIT")
 	editCheckLevel  = declare("EditCheckLevel")
 )
 
@@ -184,6 +185,7 @@ func (e *editTry) runDeferredTriggers(p *pipe) {
 func (e *editTry) checkLevel(p *pipe) {
 	if e.needsCheck() {
 		written, calls := e.statements.names()
+		p.add(editNoJIT, nil)
 		p.add(editCheckLevel, nil, e.hasSnapshot, e.record, len(e.tables) > 0, written, calls, rowLock, advisoryLock)
 	}
 }

@@ -10,6 +10,10 @@ SELECT CASE WHEN @has_snapshot::bool THEN pg_advisory_xact_lock_shared(@record::
 -- Runs deferred triggers before the COMMIT, so that EditCheckLevel finds their locks (E7).
 SET CONSTRAINTS ALL IMMEDIATE
 
+-- name: EditNoJIT
+-- Keeps the server from compiling EditCheckLevel, whose estimated cost includes the parts that seldom run (E7).
+SET LOCAL jit = off
+
 -- name: EditCheckLevel(has_snapshot, record, locks_tables, written, calls, row_lock, advisory_lock)
 -- Fails, so that the COMMIT behind it is skipped, unless the transaction has either a snapshot or locks of the application (E7). A level that
 -- the application has raised counts as a lock, because it is to be kept as well.
