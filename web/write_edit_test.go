@@ -492,7 +492,7 @@ func TestE7_TriggerThatLocksARoomSeesItsBookings(t *testing.T) {
 				ASSERT (SELECT count(*) FROM bookings WHERE room = NEW.room) = 1;
 				RETURN NULL; END $$`)
 			h.exec(`DROP TRIGGER IF EXISTS check_room ON bookings; CREATE CONSTRAINT TRIGGER check_room AFTER UPDATE ON bookings INITIALLY ` + c.when + `
-				FOR EACH ROW WHEN (NEW.id = 1) EXECUTE FUNCTION check_room()`)
+				FOR EACH ROW WHEN (NEW.id = 1 AND NEW.room = 2) EXECUTE FUNCTION check_room()`)
 			h.wantSaved(route, bookingRequest(0, newNote)) // which takes no lock
 			h.moveIntoHeldRoom(route, `SELECT FROM rooms WHERE id = 2 FOR NO KEY UPDATE`, web.CodeFailed)
 		})
