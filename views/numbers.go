@@ -11,7 +11,7 @@ import (
 // typedMarks returns the marks of the fields in the content of a form into which the visitor types a number with a decimal comma. A field
 // has none if another control of its name can send a number such as 1.250, as an input of the type number does.
 func (f *openForm) typedMarks(content []byte, language string) string {
-	if form.DecimalMark(language) != ',' {
+	if language != "" && form.DecimalMark(language) != ',' { // without a language, that of the browser decides
 		return ""
 	}
 	isTyped := map[form.Mark]bool{}

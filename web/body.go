@@ -177,7 +177,10 @@ func (p *post) decodeForm(into any) (err error) {
 // options returns how the request's values are decoded.
 func (p *post) options() form.Options {
 	cfg := &p.live.cfg
-	return form.Options{Location: cfg.Location(p.r), Language: p.live.language(p.r), Ignored: cfg.IgnoredFields, Limit: int(cfg.MaxBody)}
+	return form.Options{
+		Location: cfg.Location(p.r), Language: p.live.language(p.r), Browser: leadingTag(p.r.Header.Get("Accept-Language")),
+		Ignored: cfg.IgnoredFields, Limit: int(cfg.MaxBody),
+	}
 }
 
 // unreadable returns the error for a body that could not be read, or nil for nil.

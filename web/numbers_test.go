@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/views"
@@ -58,6 +59,27 @@ func TestS17_TypedPointBeforeThreeDigitsIsRefusedIfTheLanguageHasADecimalComma(t
 			} else if tab.submit(303); s.stored().Rate != tc.want || s.stored().Loans[0].Fee != 3.125 {
 				t.Errorf("%+v: stored %+v", tc, s.stored())
 			}
+		}
+	}
+}
+
+func TestS17_BrowserDecidesAboutATypedNumberIfTheSiteHasNoLanguage(t *testing.T) {
+	const text, german = `<input @>`, "de-DE,de;q=0.9,en;q=0.8"
+	for _, tc := range []struct {
+		browser, input, entry string
+		want                  float64 // 0 if it is refused
+	}{
+		{german, text, "1.250", 0},
+		{german, text, "1,250", 1.25},
+		{german, `<input type="number" @>`, "1.250", 1.25},
+		{"en-US", text, "1.250", 1.25},
+		{"en-US", text, "1,250", 0},
+	} {
+		s := newPlainSite(t, patron{Name: "Ada"}, web.Config{}, rateIn(tc.input))
+		tab := s.open().set("rate", tc.entry)
+		w := tab.send(tab.address, "application/x-www-form-urlencoded", tab.values.Encode(), "Accept-Language", tc.browser)
+		if got := s.stored().Rate; got != tc.want || strings.Contains(w.Body.String(), "ambiguous") != (tc.want == 0) {
+			t.Errorf("%+v: stored %v, and answered %d %s", tc, got, w.Code, w.Body)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package form
 
 import (
+	"cmp"
 	"reflect"
 	"strings"
 
@@ -44,7 +45,7 @@ func IsLikeThousands(text string) bool { return likeThousands.MatchString(text) 
 
 // isTyped reports whether the form has the TypedMark of a field.
 func (d *decoder) isTyped(name string) bool {
-	if d.shown == "" || DecimalMark(d.Language) != ',' {
+	if d.shown == "" || DecimalMark(cmp.Or(d.Language, d.Browser)) != ',' {
 		return false
 	}
 	typed, ok := d.schema.TypedMark(name)

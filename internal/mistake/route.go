@@ -5,7 +5,7 @@ import "net/http"
 // NoRoute is the text for a form whose action has no route. Package web and the proxy of "lockstep dev" both notice that. It is not certain,
 // because the page may be that of an older build.
 const NoRoute = "a form was sent to an address that has no route for POST: " +
-	"correct the form's action, or add a route like r.Post(action, web.WriteCommand(live, YourForm, store, answer))"
+	"the browser's console shows that address; correct the form's action, or add a route like r.Post(action, web.WriteCommand(live, YourForm, store, answer))"
 
 // IsFromForm reports whether a form on one of the site's pages has sent a request, with or without the client. Any program can send the
 // same headers.

@@ -97,7 +97,7 @@ func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 	sent := make(chan string, 10)
 	st.Mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
 		sent <- r.Header.Get("Lockstep-Action") + " " + r.PostFormValue("say")
-		fmt.Fprint(w, `{"next":"/with/page"}`)
+		fmt.Fprint(w, `{"next":""}`)
 	})
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(countUpdates)

@@ -58,7 +58,7 @@ func TestP6_DeniedListOfPeopleIsHidden(t *testing.T) {
 	p := st.Visit()
 	p.WaitFor(`document.querySelector("b").checkVisibility()`)
 	st.SendText(fixture.Golden(t, "server-no-denied"))
-	p.WaitFor(`!document.querySelector("b").checkVisibility()`)
+	p.WaitFor(`!document.querySelector("b")?.checkVisibility()`)
 }
 
 func TestP5_SubmitEndsTheTypingInAWebComponent(t *testing.T) {
