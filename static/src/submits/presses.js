@@ -217,13 +217,13 @@ function onKey(event) {
 function onSecondKey(event, control) {
 	const { button, element, record } = control;
 	if (button && dom(element)?.name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
-	if (first && sendsAgain(first, event)) ignore(event);
-	else if (!first || !isSame(first.control, control) || record !== first.control.record) {
+	if (first && sendsAgain(first, event)) return ignore(event);
+	if (!first || !isSame(first.control, control) || record !== first.control.record) {
 		const goesOn = record === first?.control.record && !first.control.button;
 		const submits = record && element?.matches(SUBMITS_BY_ENTER) && !countsEachClick(formOf(element));
 		return submits && !goesOn ? event.preventDefault() : notePress("key", control, event);
 	}
-	until = event.timeStamp + SOON;
+	until = event.timeStamp + SOON; // not for an ignored key, or steady presses would never count again
 }
 
 /** Space clicks when it is released, and the page can have changed since the key went down. @param {KeyboardEvent} event */
