@@ -204,48 +204,44 @@ function hold(form, newest) {
 const checked = new WeakSet();
 
 /**
- * An answer can change a hidden value because that follows from the entries, or because the page is about something else
- * by now. A copy of the page has no entries, so it has the answer's value only in the second case.
+ * Finds out whether the hidden values of an answer are stored. A copy of the page has no entries, so it has only those.
+ *
+ * - An answer can change a value because that follows from the entries. If it is stored, the page is about something else by
+ *   now, and the user is told.
+ * - An answer keeps the values that were sent, and names newer ones. If one is stored, it is not new for each request, and the
+ *   form gets the copy like an update.
  * @param {HTMLFormElement} form is about to show an answer
+ * @param {HTMLFormElement} answer
  */
-async function checkAnswer(form) {
-	const inputs = inputsOf(form).filter((input) => hiddenNotesOf(input).isFromAnswer && !checked.has(input));
-	if (!inputs.length) return;
-	for (const input of inputs) checked.add(input);
-	const before = inputs.map(renderedHidden);
+async function checkAnswer(form, answer) {
+	const notice = dom(answer).querySelector("[data-ls-newer]");
+	notice?.remove();
+	const newer = notice ? JSON.parse(attribute(notice, "data-ls-newer")) : {};
+	const isNewer = (/** @type {HTMLInputElement} */ input) => newer[input.name] === renderedHidden(input);
+	const answered = inputsOf(form).filter((input) => hiddenNotesOf(input).isFromAnswer && !checked.has(input));
+	for (const input of answered) checked.add(input);
+	// A script can have set the value that was sent.
+	const outdated = (isLive(form) || held.has(form) || !canBeHeld(form) ? [] : inputsAbout(form)).filter(
+		(input) => input.name in newer && !isNewer(input) && !checked.has(input),
+	);
+	for (const input of outdated) checked.add(input);
+	if (!answered.length && !outdated.length) return;
+
+	const [before, count] = [answered.map(renderedHidden), renderingsOf(form)];
 	const copy = await fetchCopy(form);
-	const stored = copy ? inputsOf(copy) : [];
+	if (!copy) return;
 	const isStored = (/** @type {HTMLInputElement} */ input) =>
-		stored.some(({ name, value }) => name === input.name && value === renderedHidden(input));
-	const changed = inputs.filter((input, i) => renderedHidden(input) !== before[i] && isStored(input));
+		inputsOf(copy).some(({ name, value }) => name === input.name && value === renderedHidden(input));
+	const changed = answered.filter((input, i) => renderedHidden(input) !== before[i] && isStored(input));
 	for (const input of changed) {
 		hiddenNotesOf(input).isFromAnswer = false;
 		checked.delete(input);
 	}
 	if (changed.length && hasEntries(form)) reportChange(form);
-}
 
-/**
- * An answer keeps the hidden values that were sent, and names newer ones. If a copy of the page has one of those too, it is
- * not new for each request. The form then gets that copy like an update.
- * @param {HTMLFormElement} form is about to show an answer
- * @param {HTMLFormElement} answer
- */
-async function checkNewer(form, answer) {
-	const notice = dom(answer).querySelector("[data-ls-newer]");
-	if (!notice) return;
-	notice.remove();
-	const newer = JSON.parse(attribute(notice, "data-ls-newer"));
-	const isNewer = (/** @type {HTMLInputElement} */ input) => newer[input.name] === renderedHidden(input);
-	// A script can have set the value that was sent.
-	const inputs = inputsAbout(form).filter((input) => input.name in newer && !isNewer(input) && !checked.has(input));
-	if (!inputs.length || isLive(form) || held.has(form) || !canBeHeld(form)) return;
-	for (const input of inputs) checked.add(input);
-	const count = renderingsOf(form);
-	const copy = await fetchCopy(form);
+	if (!outdated.length || !inputsAbout(copy).some(isNewer)) return;
 	await untilFree(form);
-	if (!copy || !inputsAbout(copy).some(isNewer)) return;
-	for (const input of inputs) checked.delete(input);
+	for (const input of outdated) checked.delete(input);
 	if (dom(form).isConnected && renderingsOf(form) === count) morph(form, copy);
 }
 
@@ -294,7 +290,7 @@ function onUpdate(event) {
 
 /** autosave.js has the rules for a form that saves itself. Called once. */
 export function watchHiddenValues() {
-	adoptHooks.push(checkAnswer, checkNewer);
+	adoptHooks.push(checkAnswer);
 	addEventListener("lockstep:before-update", onBeforeUpdate, true);
 	addEventListener("lockstep:update", onUpdate, true);
 	keepers.push({
