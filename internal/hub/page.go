@@ -119,6 +119,8 @@ type scope struct {
 	isLazy     bool   // its token says so
 	isNamed    bool   // by the running sync
 	cancelRead func() // ends the wait for its read; may be nil
+
+	uncompared string // the version with which a poll has subscribed it, if its digest is of the same period
 }
 
 type ownPlace struct {

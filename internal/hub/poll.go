@@ -200,7 +200,7 @@ func (p *page) versions() map[string]string {
 	versions := map[string]string{}
 	for _, s := range p.scopes {
 		if s.answered {
-			versions[s.name] = s.versionForPoll(s.actor.Version(s.places))
+			versions[s.name] = s.versionForPoll(p.withPeriod(s, s.actor.Version(s.places)))
 		}
 	}
 	return versions

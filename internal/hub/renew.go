@@ -2,9 +2,12 @@ package hub
 
 import (
 	"math/rand/v2"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/hub/socket"
+	"github.com/lockstep-go/lockstep/internal/hub/topic"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/wire"
 	"github.com/lockstep-go/lockstep/realtime"
@@ -15,7 +18,8 @@ import (
 //
 //  1. The hub sends "renew". The client opens another socket, and answers "renew" when that one is ready.
 //  2. The hub hands over: it stops the updates, sends the version of each scope, and closes.
-//  3. The client subscribes on the new socket with those versions, so it gets only the HTML that has changed since.
+//  3. The client subscribes on the new socket with those versions, so it gets only the HTML that has changed since, or that differs for the
+//     viewer whom the middleware has just seen (see topic.DigestMark).
 //
 // Step 2 does not depend on the answer. A client that gives none, such as that of release 0.7, reconnects after it. Each poll is a request
 // of its own, so a page that polls needs none of this.
@@ -114,6 +118,39 @@ func (p *page) sendVersions() {
 		f := wire.Frame{Number: s.number, Scope: s.name, Instance: &view.Snapshot.Instance, Revision: wire.Rev(view.Snapshot.Revision), Version: version}
 		p.out.Reply(socket.NewFrame(wire.AppendAnswerFrame(nil, f, nil)))
 	}
+}
+
+// period names the half of a lifetime in which a poll has begun. The versions of its answer have it after their digests, and a poll of the
+// same period does not compare those. Otherwise a component whose HTML differs in each render would end each poll at once.
+func (p *page) period() string {
+	if half := p.lifetime() / 2; half > 0 {
+		return "." + strconv.FormatInt(p.notes.opened.UnixNano()/int64(half), 36)
+	}
+	return "."
+}
+
+// splitDigest takes the digest from the version of a subscribe.
+func (p *page) splitDigest(r *request) {
+	version, digest, _ := strings.Cut(r.Version, topic.DigestMark)
+	if digest != "" && strings.HasSuffix(digest, p.period()) {
+		r.uncompared = r.Version
+	} else {
+		r.digest, _, _ = strings.Cut(digest, ".")
+	}
+	r.Version = version
+}
+
+// withPeriod adds the period to a version that has a digest. A poll that has not compared the digest may not know the HTML, so a scope
+// without news keeps the digest with which it came.
+func (p *page) withPeriod(s *scope, version string) string {
+	plain, _, hasDigest := strings.Cut(version, topic.DigestMark)
+	switch {
+	case !hasDigest:
+		return version
+	case strings.HasPrefix(s.uncompared, plain+topic.DigestMark):
+		return s.uncompared
+	}
+	return version + p.period()
 }
 
 // absence returns returnTime if the page has handed over, and otherwise 0. The caller has the page's turn.

@@ -115,6 +115,7 @@ func (p *page) remember(body pollRequest, versions map[string]string) {
 	r := &pollRecord{scopes: map[scopeKey]*topic.Record{}, after: body.After, issued: p.issued.Load(), size: overhead}
 	for _, s := range p.scopes {
 		version, _, _ := strings.Cut(versions[s.name], revisionMark)
+		version, _, _ = strings.Cut(version, topic.DigestMark)
 		if record := s.actor.Record(s.places, version, s.behind); record != nil && s.answered && !s.missing {
 			r.scopes[scopeKey{s.name, s.number}] = record
 			r.size += record.Size()

@@ -105,9 +105,11 @@ func (p *page) offense() {
 // request is one scope of a subscribe while it is worked on.
 type request struct {
 	wire.Subscribe
-	token  wire.Token
-	scope  *scope
-	rights inquiry
+	token      wire.Token
+	scope      *scope
+	rights     inquiry
+	digest     string // of the HTML for its viewer or group that the scope shows, or "" if that need not be compared
+	uncompared string // see scope
 
 	// Of a lazy scope.
 	view     *topic.View // from which its components were rendered; may be nil
@@ -251,6 +253,7 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		}
 		parts = append(parts, topic.Part{Target: target, Component: component, Language: r.token.Language})
 	}
+	p.splitDigest(r)
 	// If another build wrote the parameters with other types, a renamed or added field would be zero, which often means "no filter".
 	if current := cfg.Renderer.Fingerprint(r.token.Actor.Type, r.token.Targets); current != r.token.Fingerprint {
 		p.closeOutdated(r.token, current)
@@ -265,7 +268,7 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		return wire.Stale
 	}
 	v := p.actors[place]
-	r.scope = &scope{name: r.Scope, number: number, actor: v, isLazy: r.token.Lazy}
+	r.scope = &scope{name: r.Scope, number: number, actor: v, isLazy: r.token.Lazy, uncompared: r.uncompared}
 	v.scopes = append(v.scopes, r.scope)
 	place, _ = p.scopes.find(r.Scope)
 	p.scopes = slices.Insert(p.scopes, place, r.scope)
@@ -364,12 +367,13 @@ func (p *page) answer(r *request) wire.Reason {
 	return ""
 }
 
-// renderScope adds the HTML of a scope to its answer. If the page is current, it renders only lists of the viewer's own, so that their
-// next update can be a change. A reason means that the scope cannot be answered.
+// renderScope adds the HTML of a scope to its answer. If the page is current, it renders only what the scope's digest covers, and lists of
+// the viewer's own, so that their next update can be a change. A reason means that the scope cannot be answered.
 func (p *page) renderScope(r *request, a *topic.Answer) wire.Reason {
-	current := r.Version == r.scope.actor.PlainVersion(a.View, a.Places)
+	current := a.Version == r.scope.actor.PlainVersion(a.View, a.Places)
 	for i, place := range a.Places {
-		if at := place.Target; current && (!at.List || at.Audience == wire.AllViewers) {
+		isNeeded := !current || place.Target.Audience != wire.AllViewers && (place.Target.List || r.digest != "")
+		if !isNeeded || a.HTML[i] != nil || slices.Contains(a.Failed, place) {
 			continue
 		}
 		h, err := p.render(&r.rights, a.View, place)
@@ -386,6 +390,12 @@ func (p *page) renderScope(r *request, a *topic.Answer) wire.Reason {
 			h.Encode() // here, and not under the topic's lock
 		}
 		a.HTML[i] = h
+	}
+	if r.digest != "" && a.Version != "" {
+		if a.IsVerified = r.digest == r.scope.actor.Digest(a); !a.IsVerified {
+			a.Version = ""
+			return p.renderScope(r, a)
+		}
 	}
 	return ""
 }

@@ -117,14 +117,15 @@ func (s *Subscription) affordable(p *Place, c *content) *content {
 
 // Answer is the answer to the subscribe of one scope.
 type Answer struct {
-	Frame   wire.Frame // with the number, the name of the scope and a new token
-	Client  Client
-	Version string // that the scope shows
-	View    *View
-	Places  []*Place
-	HTML    []*HTML // for each place; nil if it was not rendered
-	Failed  []*Place
-	Earlier *Record // of the scope at the end of the page's last poll, or nil
+	Frame      wire.Frame // with the number, the name of the scope and a new token
+	Client     Client
+	Version    string // that the scope shows
+	IsVerified bool   // the scope shows the HTML that was rendered for its viewer or group, according to its digest
+	View       *View
+	Places     []*Place
+	HTML       []*HTML // for each place; nil if it was not rendered
+	Failed     []*Place
+	Earlier    *Record // of the scope at the end of the page's last poll, or nil
 }
 
 // Outcome is what became of an Answer.
@@ -177,10 +178,10 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 		s.view = a.View
 	}
 	for i, p := range a.Places {
-		s.recordAnswer(p, a.View, a.HTML[i], isCurrent, slices.Contains(a.Failed, p))
+		s.recordAnswer(p, a.View, a.HTML[i], isCurrent && !a.IsVerified, slices.Contains(a.Failed, p))
 	}
 	o = Outcome{Bytes: len(pieces), News: len(pieces) > 0 || a.Frame.Missing && !isCurrent, Behind: s.isBehind(a.Places)}
-	a.Frame.Version, a.Frame.Behind = version, o.Behind
+	a.Frame.Version, a.Frame.Behind = s.withDigest(version, a.Places), o.Behind
 	s.sent = max(s.sent, a.View.Snapshot.Revision)
 	if !resumes || !a.Earlier.makesRedundant(&a, isCurrent) {
 		s.page.Outbox().Reply(answerFrame(a.Frame, pieces, spans))
@@ -207,14 +208,15 @@ func answerFrame(f wire.Frame, pieces []byte, spans []socket.Span) *socket.Frame
 }
 
 // recordAnswer records what a place shows after an answer from a view. If another scope has the place too and may show something else, the
-// record becomes unknown, so that the next HTML is sent in any case. Topic.mu is held.
-func (s *Subscription) recordAnswer(p *Place, v *View, h *HTML, isCurrent, failed bool) {
+// record becomes unknown, so that the next HTML is sent in any case. isAssumed means that only its version says what the scope shows.
+// Topic.mu is held.
+func (s *Subscription) recordAnswer(p *Place, v *View, h *HTML, isAssumed, failed bool) {
 	var shown *content
 	switch {
 	case h == nil && (failed || !p.Target.isShared() || v != s.view):
 		shown = unknown(nil)
 	case h == nil: // the first update that needs to know renders the view
-	case isCurrent && !p.Target.isShared() && h.list == nil && !h.isEmpty: // the page was rendered for another request of the viewer
+	case isAssumed && !p.Target.isShared() && h.list == nil && !h.isEmpty: // the page was rendered for another request of the viewer
 		shown = unknown(h.inner())
 	default:
 		shown = s.affordable(p, h.content)

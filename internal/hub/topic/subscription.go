@@ -218,7 +218,7 @@ func (s *Subscription) Version(places []*Place) string {
 	if s.view == nil || s.view.olderThan(t.current) || slices.ContainsFunc(places, func(p *Place) bool { return p.due }) {
 		return ""
 	}
-	return s.version(s.view, places, func(i int) *nesting { return places[i].shown.inner() })
+	return s.withDigest(s.version(s.view, places, func(i int) *nesting { return places[i].shown.inner() }), places)
 }
 
 // PlainVersion returns the version of a scope with these places in a view, if nothing stands inside its components. The hub needs no
