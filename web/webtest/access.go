@@ -4,6 +4,8 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
+	"time"
 
 	"golang.org/x/net/html"
 )
@@ -22,14 +24,15 @@ type pageCopy struct {
 }
 
 func (c pageCopy) hasFailed() bool {
-	return c.status == 0 || c.status >= http.StatusInternalServerError
+	return c.status == 0 || c.status >= http.StatusInternalServerError || c.status == http.StatusTooManyRequests
 }
 
-// fetchCopy gets the page's address again, and hides the page if the answer shows that its visitor has gone. The page's lock is not held.
+// fetchCopy gets the page's address again. It hides the page if the answer shows that its user has gone, and shows it if they are back.
+// The page's lock is not held.
 func (c *client) fetchCopy() pageCopy {
 	p := c.page
 	p.mu.Lock()
-	address, own, wasTurnedAway := p.address.String(), userOf(p.doc), c.over == "denied"
+	address, own, wasTurnedAway, wasHidden := p.address.String(), userOf(p.doc), c.over == "denied", c.isHidden()
 	p.mu.Unlock()
 	text, _, err := p.visitor.get(c.ctx, p.visitor.direct, address, inBackground)
 	fresh := pageCopy{text, http.StatusOK}
@@ -38,66 +41,155 @@ func (c *client) fetchCopy() pageCopy {
 	} else if err != nil {
 		return pageCopy{}
 	}
-	hasEnded := mustSignIn(fresh.status) && (own != "" || wasTurnedAway)
-	if own != "" && !hasEnded {
-		doc := parsePage(text)
-		now := userOf(doc)
-		if err != nil || buildOf(doc) == "" {
-			now = c.askForUser(own)
-		}
-		hasEnded = now != own && (now != "" || !fresh.hasFailed())
+	doc := parsePage(text)
+	now, isKnown := userOf(doc), err == nil && buildOf(doc) != ""
+	if !isKnown && own != "" {
+		now, isKnown, _ = c.askForUser()
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if hasEnded && c.ctx.Err() == nil {
-		c.withdraw()
+	switch {
+	case c.ctx.Err() != nil:
+	case mustSignIn(fresh.status) && (own != "" || wasTurnedAway):
+		c.hide()
+	case !isKnown:
+	case own == "":
+		if now != "" && !c.isHidden() {
+			noteUser(p.doc, now)
+		}
+	case now == own:
+		if wasHidden && !fresh.hasFailed() {
+			c.show()
+		}
+	case now != "" || !fresh.hasFailed():
+		c.hide()
 	}
 	return fresh
 }
 
-// askForUser returns the tag of the visitor's user, "" if there is none, or fallback if that is unknown. The page's lock is not held.
-func (c *client) askForUser(fallback string) string {
+// noteUser gives a guest's page the user who has signed in. Its entries belong to that user from now on.
+func noteUser(doc *html.Node, user string) {
+	isClient := func(n *html.Node) bool {
+		return n.Data == "script" && strings.HasSuffix(attr(n, "src"), "/lockstep.js")
+	}
+	for _, script := range elements(doc, isClient) {
+		setAttr(script, userAttr, user)
+	}
+}
+
+// askForUser returns the tag of the visitor's user, or "" if there is none. isAdmitted reports whether the page could connect. The page's
+// lock is not held.
+func (c *client) askForUser() (user string, isKnown, isAdmitted bool) {
 	r, err := http.NewRequestWithContext(c.ctx, http.MethodHead, c.page.base.JoinPath("poll").String(), nil)
 	if err != nil {
-		return fallback
+		return "", false, false
 	}
 	response, err := c.page.visitor.direct.Do(r)
 	if err != nil {
-		return fallback
+		return "", false, false
 	}
 	_ = response.Body.Close() // it is empty
-	switch tag := response.Header.Get("Lockstep-User"); {
-	case mustSignIn(response.StatusCode), tag == "-":
-		return ""
-	case tag != "":
-		return tag
+	if mustSignIn(response.StatusCode) {
+		return "", true, false
 	}
-	return fallback
+	user = response.Header.Get("Lockstep-User")
+	if user == "-" {
+		return "", true, true
+	}
+	return user, user != "", response.StatusCode == http.StatusNoContent
 }
 
-// checkAccess begins to find out whether the page's visitor has gone.
+// checkAccess begins to hide, show or reconnect the page, according to who is there. A page that was turned away keeps asking.
 func (c *client) checkAccess() {
-	own, wasTurnedAway := userOf(c.page.doc), c.over == "denied"
+	if c.checking {
+		return
+	}
+	c.checking = true
 	c.work.Go(func() {
-		if wasTurnedAway || own != "" && c.askForUser(own) != own {
-			c.fetchCopy()
+		for pause := time.Second; c.checkOnce(); pause = min(2*pause, 30*time.Second) {
+			select {
+			case <-time.After(pause):
+			case <-c.ctx.Done():
+				return
+			}
 		}
 	})
 }
 
-// withdraw hides the page. It loads again unless it has unsent entries.
-func (c *client) withdraw() {
+// checkOnce is one step of checkAccess, and reports whether another must follow. The page's lock is not held.
+func (c *client) checkOnce() bool {
+	p := c.page
+	now, isKnown, isAdmitted := c.askForUser()
+	isOwn := func() bool { return !isKnown || now == userOf(p.doc) }
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if c.isHidden() && isOwn() || !c.isHidden() && (c.over == "denied" || !isOwn()) {
+		p.mu.Unlock()
+		c.fetchCopy()
+		p.mu.Lock()
+	}
+	if c.over == "denied" && !c.isHidden() && isAdmitted && isOwn() && c.ctx.Err() == nil {
+		c.resume()
+	}
+	c.checking = c.over == "denied" && (!c.isHidden() || userOf(p.doc) != "")
+	return c.checking
+}
+
+func (c *client) isHidden() bool { return has(c.page.root(), withdrawnAttr) }
+
+// hide hides the page. It loads again unless it has unsent entries.
+func (c *client) hide() {
+	if c.isHidden() {
+		return
+	}
 	p := c.page
 	setAttr(p.root(), withdrawnAttr, "")
+	c.titles = map[*html.Node]string{}
 	for _, title := range elements(p.doc, func(n *html.Node) bool { return n.Data == "title" && n.Parent.Data == "head" }) {
-		removeChildren(title)
-		title.AppendChild(&html.Node{Type: html.TextNode, Data: p.clientText(accessEnded)})
+		c.titles[title] = replaceText(title, p.clientText(accessEnded))
 	}
 	if !p.hasUnsentIn(p.doc) {
 		p.outdatedBy = withdrawnAttr
 	}
 	c.finish("denied", "denied")
 	c.cut(c.conn)
+	c.checkAccess()
+}
+
+// show shows a hidden page again, and reconnects it.
+func (c *client) show() {
+	if !c.isHidden() {
+		return
+	}
+	p := c.page
+	p.root().Attr = slices.DeleteFunc(p.root().Attr, func(a html.Attribute) bool { return a.Key == withdrawnAttr })
+	for title, text := range c.titles {
+		replaceText(title, text)
+	}
+	p.outdatedBy = ""
+	c.resume()
+}
+
+// resume takes finish back. The rules then decide about each scope again.
+func (c *client) resume() {
+	c.over = ""
+	c.page.showStatus("connecting")
+	for _, s := range c.scopes {
+		s.stale, s.renewed, s.tries = false, false, 0
+		s.show("connecting")
+		s.ask()
+	}
+	c.settle()
+}
+
+// replaceText gives an element that has only text another one, and returns the old one.
+func replaceText(n *html.Node, text string) (old string) {
+	if n.FirstChild != nil {
+		old = n.FirstChild.Data
+	}
+	removeChildren(n)
+	n.AppendChild(&html.Node{Type: html.TextNode, Data: text})
+	return old
 }
 
 // reloadHidden loads a hidden page again. If its address refuses the visitor, the page stays as it is.

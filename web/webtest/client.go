@@ -33,7 +33,9 @@ type client struct {
 	synced   int64  // and of the newest one that was answered
 	over     string // the status of all scopes, if the page must not connect again
 	renewing bool
-	attempt  int // to connect, since the last good connection
+	checking bool                  // checkAccess is running
+	titles   map[*html.Node]string // of a hidden page
+	attempt  int                   // to connect, since the last good connection
 	conn     *connection
 	faults   faults
 }

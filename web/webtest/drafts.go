@@ -48,7 +48,7 @@ func (p *Page) keepDrafts() {
 func (p *Page) addDrafts(at *url.URL, isKept func(form *html.Node) bool) {
 	for _, form := range elements(p.doc, func(n *html.Node) bool { return has(n, formAttr) }) {
 		old := p.forms[p.idOf(form)]
-		if old == nil || !isKept(form) {
+		if old == nil || !isKept(form) || userOf(p.doc) == "" && isWithheld(form) { // the next visitor would get that draft
 			continue
 		}
 		state := newFormState()

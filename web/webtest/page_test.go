@@ -84,14 +84,16 @@ func TestPageIsDeniedIfItsConnectionNeedsASignIn(t *testing.T) {
 				refused := 0
 				site := webtest.Serve(t, live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 					if strings.HasPrefix(r.URL.Path, "/lockstep/") {
-						refused++
+						if r.Method != http.MethodHead { // which asks whether the refusal has passed
+							refused++
+						}
 						http.Redirect(w, r, "/sign-in", http.StatusSeeOther)
 						return
 					}
 					routes.ServeHTTP(w, r)
 				}))
 				page := site.Visitor().Get("/counter/visits", options...)
-				time.Sleep(time.Hour)
+				time.Sleep(2 * time.Minute)
 				if page.Status() != "denied" || refused != 1 {
 					t.Errorf("status %q after %d attempts, want denied after one", page.Status(), refused)
 				}

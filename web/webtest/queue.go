@@ -2,6 +2,7 @@ package webtest
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"net/http"
 	"slices"
@@ -151,11 +152,10 @@ func (p *Page) sendAgain(earlier, replacement *submit) (all []*attempt) {
 
 // newKey returns a random key with the visitor and the user for whom the form was rendered; the page's lock is held.
 func (s *submit) newKey() string {
-	user, ok := s.page.formUsers[s.form.id]
-	if key := s.values().Get(keyField); !ok && key != "" {
-		user = strings.Split(key+".", ".")[1]
-	} else if !ok {
-		user = userOf(s.page.doc)
+	ofPage := userOf(s.page.doc)
+	user, isNamed := s.page.formUsers[s.form.id]
+	if !isNamed || ofPage != "" && user != ofPage { // the entries of a page that has a user never pass to another one
+		user = cmp.Or(strings.Split(s.values().Get(keyField)+".", ".")[1], ofPage)
 	}
 	start, _, _ := strings.Cut(s.values().Get(keyField), ".")
 	_, visitor, _ := strings.Cut(start, "~")

@@ -1,9 +1,11 @@
 package webtest_test
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -33,10 +35,25 @@ func hasReader(ctx context.Context, _ string) error { return actors.AllowIf(read
 
 func inParagraph(text string) templ.Component { return templ.Raw("<p>" + text + "</p>") }
 
+func withRole(text string) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		return inParagraph(text+" for "+cmp.Or(views.Group(ctx), readerOf(ctx))).Render(ctx, w)
+	})
+}
+
 var (
-	sharedProse = views.Component1("shared_prose", prose, inParagraph)
-	ownProse    = views.Component1("own_prose", prose, inParagraph).PerViewer()
-	outerProse  = views.Component1("outer_prose", prose, func(string) templ.Component {
+	sharedProse  = views.Component1("shared_prose", prose, inParagraph)
+	ownProse     = views.Component1("own_prose", prose, inParagraph).PerViewer()
+	roleProse    = views.Component1("role_prose", prose, withRole).PerViewer()
+	groupProse   = views.Component1("group_prose", prose, withRole).By(readerOf)
+	renders      atomic.Int32
+	countedProse = views.Component1("counted_prose", prose, func(string) templ.Component {
+		return inParagraph(strconv.Itoa(int(renders.Add(1))))
+	}).PerViewer()
+	noteForm = views.DefineForm[struct {
+		Text string `json:"text"`
+	}]("diary_note")
+	outerProse = views.Component1("outer_prose", prose, func(string) templ.Component {
 		return templ.Join(templ.Raw("<div>"), sharedProse, templ.Raw("</div>"))
 	})
 )
@@ -143,10 +160,7 @@ func TestOnlyPrivatePagesAreRenewedEvery30Seconds(t *testing.T) {
 	public := []actors.Rule{essays.Public()}
 	guarded := []actors.Rule{essays.Public(), sharedProse.Readers(hasReader)}
 	passOn := []realtime.Middleware{func(next realtime.SubscribeFunc) realtime.SubscribeFunc { return next }}
-	wrap := func(p *actors.Policy) {
-		inner := p.Subscribe
-		p.Subscribe = func(ctx context.Context, r actors.Request) error { return inner(ctx, r) }
-	}
+	wrap := func(p *actors.Policy) { p.Subscribe = actors.InsecureAllowAll().Subscribe }
 	for name, c := range map[string]struct {
 		site      *diary
 		isRenewed bool
@@ -159,7 +173,7 @@ func TestOnlyPrivatePagesAreRenewedEvery30Seconds(t *testing.T) {
 		"a rule of an inner component":    {&diary{anonymous: true, rules: guarded, shows: outerProse}, true},
 		"PerViewer":                       {&diary{anonymous: true, rules: public, shows: ownProse}, true},
 		"Subscribe":                       {&diary{anonymous: true, rules: public, config: web.Config{Subscribe: passOn}}, true},
-		"a function around public rules":  {&diary{anonymous: true, rules: public, wrap: wrap}, true},
+		"a function beside public rules":  {&diary{anonymous: true, rules: public, wrap: wrap}, true},
 		"a policy of functions":           {&diary{anonymous: true, rules: []actors.Rule{actors.Otherwise(actors.InsecureAllowAll())}}, true},
 		"a longer Renew":                  {&diary{config: web.Config{Renew: time.Hour}}, false},
 		"a longer Renew, at a mount":      {&diary{config: web.Config{Renew: time.Hour}, mount: "/staff"}, true},
@@ -218,6 +232,101 @@ func TestPageIsHiddenWhenItsUserHasGone(t *testing.T) {
 				}
 				if c.next != "" {
 					page.WaitText("h1", c.next)
+				}
+			})
+		})
+	}
+}
+
+// Without Identify, another reader stands for another role of the same visitor.
+func TestRenewalRendersForTheViewerThatTheMiddlewareHasSeen(t *testing.T) {
+	for transport, options := range map[string][]webtest.Option{"socket": nil, "long polling": {webtest.LongPolling()}} {
+		for audience, shows := range map[string]templ.Component{"PerViewer": roleProse, "By": groupProse} {
+			t.Run(transport+", "+audience, func(t *testing.T) {
+				synctest.Test(t, func(t *testing.T) {
+					d := &diary{anonymous: true, shows: shows}
+					v, page := d.open(t, options...)
+					for _, role := range []string{"admin", "member"} {
+						d.reader.Store(role)
+						time.Sleep(31 * time.Second)
+						if got := page.Text("p"); got != "first for "+role {
+							t.Fatalf("as %s, the page shows %q", role, got)
+						}
+					}
+					before := strings.Count(v.Received(), "member")
+					time.Sleep(2 * time.Minute)
+					if n := strings.Count(v.Received(), "member") - before; n > 0 {
+						t.Errorf("HTML that has not changed has arrived %d times more", n)
+					}
+				})
+			})
+		}
+	}
+}
+
+func TestHTMLThatDiffersInEachRenderDoesNotEndEachPoll(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		(&diary{shows: countedProse}).open(t, webtest.LongPolling())
+		before := renders.Load()
+		time.Sleep(time.Minute)
+		if n := renders.Load() - before; n > 5 {
+			t.Errorf("%d renders in a minute", n)
+		}
+	})
+}
+
+func TestEntriesOfAHiddenPageAreOnlyForItsUser(t *testing.T) {
+	public := []actors.Rule{essays.Public()}
+	form := inObject(noteForm.Form("/note"), templ.Raw(`<input name="text">`))
+	for name, c := range map[string]struct {
+		site      *diary
+		isGuest   bool // when the page is loaded
+		isRefused bool // by the middleware, after the sign-out
+		returns   bool
+	}{
+		"a user":                    {site: &diary{}, returns: true},
+		"a refusal that passes":     {site: &diary{}, isRefused: true, returns: true},
+		"a guest who has signed in": {site: &diary{rules: public}, isGuest: true, returns: true},
+		"no Identify":               {site: &diary{anonymous: true}, isRefused: true},
+		"no Identify, and a rule":   {site: &diary{anonymous: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				d := c.site
+				d.shows = templ.Join(ownProse, form)
+				_, page := d.open(t)
+				become := func(reader string, status int32) {
+					d.reader.Store(reader)
+					d.status.Store(status)
+					time.Sleep(time.Minute)
+				}
+				if c.isGuest {
+					d.reader.Store("")
+					page.Reload()
+					become("ann", 0)
+				}
+				page.Form("form").Fill("text", "secret")
+				if c.isRefused {
+					become("", http.StatusForbidden)
+				} else {
+					become("", 0)
+				}
+				become("ben", 0)
+				if got := page.Text("p"); got != "" {
+					t.Fatalf("the next user sees %q", got)
+				}
+				if c.returns {
+					become("ann", 0)
+					d.write("second")
+					page.WaitText("p", "second")
+					if got := page.Form("form").Values().Get("text"); got != "secret" || !strings.HasPrefix(page.Text("title"), "Diary") {
+						t.Errorf("its user finds %q and the title %q", got, page.Text("title"))
+					}
+					become("ben", 0)
+				}
+				page.Reload()
+				if got := page.Form("form").Values().Get("text"); got != "" {
+					t.Errorf("the next user gets %q", got)
 				}
 			})
 		})

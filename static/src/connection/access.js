@@ -1,68 +1,106 @@
-// Finds out whether the visitor may still see the page, and hides it if not. A page is hidden only after its own address was
-// asked: a failure proves nothing, and neither does a connection that has other middleware than the page.
+// Finds out whether the visitor may still see the page, hides it if not, and shows it again when its user is back. A page is
+// hidden only after its own address was asked: a failure proves nothing, and neither does a connection that has other
+// middleware than the page.
+//
+// The page's user is the first one that it learns. A page without one cannot tell who has come back, so it stays hidden.
 
 import { urlNow } from "../page/address.js";
 import { parsePage } from "../page/html.js";
-import { reloadSoon } from "./deploy.js";
+import { noteUser, userOf } from "../page/user.js";
+import { backoff } from "./backoff.js";
+import { cancelReload, reloadSoon } from "./deploy.js";
 import { asksToSignIn } from "./diagnosis.js";
 import { showEnd } from "./notice.js";
-import { finish, probeServer, wasTurnedAway } from "./socket.js";
+import { finish, probeServer, resume, wasTurnedAway } from "./socket.js";
 
-let isWithdrawn = false;
+/** @type {{title: string, display: string, focus: any, left: number, top: number} | undefined} what hiding has changed */
+let hidden;
 let isChecking = false;
-
-/** @param {Document} page @returns {string} the tag of the user for whom it was rendered, or "" */
-export const userOf = (page) => page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user") ?? "";
+let tries = 0; // checks since the page was turned away
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let nextCheck;
 
 /** @param {Document} page @returns {string} the build that has rendered it, or "" if it has no client */
 export const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAttribute("content") ?? "";
 
-/** @returns {Promise<string | undefined>} the tag of the browser's user, "" if there is none, or undefined if that is unknown */
-async function askForUser() {
-	const response = await probeServer();
-	return asksToSignIn(response) ? "" : response?.headers.get("Lockstep-User")?.replace(/^-$/, "");
-}
+/** @param {Response} [response] of a probe @returns the browser's user, "" if there is none, or undefined if that is unknown */
+const userIn = (response) => (asksToSignIn(response) ? "" : response?.headers.get("Lockstep-User")?.replace(/^-$/, ""));
 
 /**
- * Gets the page's address again, and hides the page if the answer shows that its visitor has gone.
+ * Gets the page's address again. It hides the page if the answer shows that its user has gone, and shows it if they are back.
  * @param {Record<string, string>} [more] headers
  * @returns {Promise<Document | "denied" | "gone">} rejected if the server could not be reached
  */
 export async function fetchCopy(more) {
+	const before = hidden; // the answer to an earlier request must not show the page
 	const headers = { Accept: "text/html", "Lockstep-Background": "1", ...more };
 	const response = await fetch(urlNow().href, { headers, cache: "no-store", redirect: "manual" });
 	const page = response.ok ? parsePage(await response.text()) : undefined;
-	const [own, isRefused, hasFailed] = [userOf(document), asksToSignIn(response), response.status >= 500];
-	if (own) {
-		const now = page && buildOf(page) ? userOf(page) : await askForUser();
+	const [isRefused, hasFailed] = [asksToSignIn(response), response.status >= 500 || response.status === 429];
+	const own = userOf(document);
+	const now = page && buildOf(page) ? userOf(page) : own && userIn(await probeServer());
+	if (!own) {
+		if (now && !hidden) noteUser(now);
+	} else if (now === own) {
+		if (before === hidden && !isRefused && !hasFailed) show();
+	} else if (now || (now === "" && !hasFailed)) {
 		// Middleware can take everyone for a guest while its database is down.
-		if (now !== undefined && now !== own && (now || !hasFailed)) withdraw(now ? "other-user" : "signed-out");
+		hide(now ? "other-user" : "signed-out");
 	}
-	if (isRefused && (own || wasTurnedAway())) withdraw("");
-	if (isRefused || isWithdrawn) return "denied";
+	if (isRefused && (own || wasTurnedAway())) hide("");
+	if (isRefused || hidden) return "denied";
 	if (hasFailed) throw new Error(response.statusText);
 	return page ?? "gone";
 }
 
-/** Hides the page if its visitor has gone. While the user is the same, that costs only a HEAD request. */
+/**
+ * Hides, shows or reconnects the page, according to who is there. While nothing has changed, that costs only a HEAD request.
+ * A page that was turned away keeps asking while its tab is visible, because a refusal can pass.
+ */
 export async function checkAccess() {
-	if (isChecking || isWithdrawn) return;
+	if (isChecking || (hidden && !userOf(document))) return;
 	isChecking = true;
-	const own = userOf(document);
-	const isInDoubt = wasTurnedAway() || (own && ((await askForUser()) ?? own) !== own);
-	if (isInDoubt) await fetchCopy().catch(() => {}); // the next occasion asks again
+	const response = await probeServer();
+	const isOwn = () => (userIn(response) ?? userOf(document)) === userOf(document);
+	const needsCopy = hidden ? isOwn() : wasTurnedAway() || !isOwn();
+	if (needsCopy) await fetchCopy().catch(() => {}); // the next occasion asks again
+	if (wasTurnedAway() && !hidden && response?.ok && isOwn()) resume();
 	isChecking = false;
+	if (wasTurnedAway()) checkLater();
+	else tries = 0;
 }
 
-/** Hides all but the notice. The entries stay, so that a reload keeps them as drafts. @param {string} reason */
-function withdraw(reason) {
-	if (isWithdrawn) return;
-	isWithdrawn = true;
+function checkLater() {
+	clearTimeout(nextCheck);
+	nextCheck = setTimeout(() => document.hidden || !wasTurnedAway() || checkAccess(), backoff(++tries));
+}
+
+/** Hides all but the notice. The entries stay in their fields. @param {string} reason */
+function hide(reason) {
+	if (hidden) return;
+	const { title, body, activeElement } = document;
+	hidden = { title, display: body.style.display, focus: activeElement, left: scrollX, top: scrollY };
 	document.documentElement.toggleAttribute("data-ls-withdrawn", true);
-	document.body.style.setProperty("display", "none", "important"); // no style sheet overrides this, and no policy forbids it
+	body.style.setProperty("display", "none", "important"); // no style sheet overrides this, and no policy forbids it
 	document.title = showEnd(reason);
 	finish("denied", "denied");
 	reloadSoon();
+	checkLater();
+}
+
+/** Shows a hidden page as its user has left it, and reconnects. The rules then decide about each Object again. */
+function show() {
+	if (!hidden) return;
+	const { title, display, focus, left, top } = hidden;
+	hidden = undefined;
+	document.documentElement.removeAttribute("data-ls-withdrawn");
+	document.body.style.setProperty("display", display);
+	document.title = title;
+	showEnd(undefined);
+	cancelReload();
+	resume();
+	scrollTo({ left, top, behavior: "instant" });
+	focus?.focus?.({ preventScroll: true });
 }
 
 /** Checks the page whenever the user returns to it, also if it has no connection. Called once. */

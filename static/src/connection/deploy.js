@@ -8,6 +8,8 @@ const NOTICE = 5000; // ms for which a hidden page shows why
 
 /** Reports whether the page contains entries that a reload would lose. */
 export let hasUnsaved = () => false;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let reloadTimer; // of a hidden page
 let build = ""; // of the server
 let unread = 0; // pages that may be loading, and flash messages that the user may be reading
 
@@ -48,11 +50,14 @@ const isAllowed = () => announce(document, "reload", {}, { cancelable: true });
 export function reloadSoon() {
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
 	if (!load || load.type === "reload") return;
-	setTimeout(() => {
+	reloadTimer = setTimeout(() => {
 		if (hasUnsaved() || isOccupied()) reloadSoon();
 		else if (isAllowed()) location.reload();
 	}, NOTICE);
 }
+
+/** Takes reloadSoon back. */
+export const cancelReload = () => clearTimeout(reloadTimer);
 
 /**
  * Reloads the page when that loses nothing, unless it has done so for this version of the server. The server's own

@@ -1,10 +1,12 @@
 // Announces the status of the page and of its scopes, and shows the default notice if updates are missing or a visit waits
 // for the server. lockstep.css has its style.
 
-import { MESSAGES } from "../page/alerts.js";
+import { urlNow } from "../page/address.js";
+import { create, MESSAGES } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { translate } from "../page/translate.js";
+import { userOf } from "../page/user.js";
 import { hasUnsaved } from "./deploy.js";
 
 /** Texts by status. `data-ls-text-STATUS` on the html element replaces one. */
@@ -15,7 +17,9 @@ const TEXTS = new Map([
 	["denied", () => translate("Your access to this page has ended.")],
 	["signed-out", () => translate("You are no longer signed in.")],
 	["other-user", () => translate("Another user has signed in.")],
-	["entries", () => translate("To get your unsent entries back, reload and sign in as the same user.")],
+	["entries", () => translate("This tab keeps your unsent entries until you reload or close it.")],
+	["sign-in", () => translate("Sign in as the same user in another tab, and then return here.")],
+	["lost", () => translate("Hidden entries cannot be restored.")],
 	["outdated", () => translate("There is a new version of this page.")],
 	["part", () => describePart()],
 	["behind", () => translate("A part of this page is out of date.")],
@@ -28,6 +32,7 @@ const statuses = new Map();
 let region;
 let isWaiting = false; // the user has asked for a page that the server has not delivered
 let end = ""; // the text of a hidden page
+let offersSignIn = false; // its user has gone
 let message = ""; // that the notice has, or is about to get
 
 /** Returns the statuses of the page and of the scopes in it. */
@@ -56,19 +61,29 @@ export function announceStatus(node, status, matters) {
 	showNotice();
 }
 
-/** @param {Element} scope one that is not subscribed any more */
-export function forgetStatus(scope) {
-	statuses.delete(scope);
+/** @param {Node} node a scope that is not subscribed any more, or the document when it connects again */
+export function forgetStatus(node) {
+	statuses.delete(node);
 	showNotice();
+}
+
+/** @param {string[]} keys */
+const texts = (...keys) => keys.map(text).filter(Boolean).join(" ");
+
+/** Returns the key of the text that says what becomes of hidden entries, or "". */
+function fateOfEntries() {
+	if (!hasUnsaved()) return "";
+	return userOf(document) ? "entries" : "lost";
 }
 
 /**
  * Shows why the page is hidden. No listener can prevent that, because the window would be empty.
- * @param {string} reason the key of a text, or ""
+ * @param {string | undefined} reason the key of a text, or "". undefined: the page is shown again.
  * @returns {string} a title for the window
  */
 export function showEnd(reason) {
-	end = ["denied", reason, hasUnsaved() ? "entries" : ""].map(text).filter(Boolean).join(" ");
+	end = reason === undefined ? "" : texts("denied", reason, fateOfEntries());
+	offersSignIn = !!reason;
 	showNotice();
 	return text("denied");
 }
@@ -111,7 +126,8 @@ function showNotice() {
 	}
 	const place = findPlace();
 	if (region.parentNode !== place) place.append(region);
-	const wanted = end || text(now);
+	const losesEntries = now === "part" && statusesShown().has("denied") && fateOfEntries() === "lost";
+	const wanted = end || texts(now, losesEntries ? "lost" : "");
 	if (region.dataset.status === now && message === wanted) return;
 	region.dataset.status = now;
 	message = wanted;
@@ -119,6 +135,7 @@ function showNotice() {
 	if (!now) return;
 	const box = document.createElement("p");
 	box.append(wanted);
+	if (offersSignIn) box.append(create("a", { href: urlNow().href, target: "_blank" }, text("sign-in")));
 	if (!/reconnecting|offline|waiting/.test(now)) {
 		const button = document.createElement("button");
 		button.type = "button";

@@ -9,7 +9,7 @@ import { holdReload, noteBuild, reloadOnce } from "./deploy.js";
 import { diagnose, forgetFailures, probe } from "./diagnosis.js";
 import { ABILITIES } from "./difference.js";
 import { canInflate, inflate, Sequence } from "./inflate.js";
-import { announceStatus } from "./notice.js";
+import { announceStatus, forgetStatus } from "./notice.js";
 import { chooseTransport, switchTransport } from "./poll.js";
 
 /** @import { Difference, Subscriber, Update } from "./subscriber.js" */
@@ -196,9 +196,19 @@ export function finish(status, ofScopes) {
 	over = ofScopes;
 	drop();
 	setTimeout(() => {
+		if (!over) return; // the page has resumed
 		for (const scope of scopes.values()) scope.end(over);
 		show(status);
 	}, leaving);
+}
+
+/** Takes finish back, because the visitor is admitted again. */
+export function resume() {
+	over = "";
+	forgetStatus(document);
+	show("connecting");
+	for (const scope of scopes.values()) scope.resume();
+	idle();
 }
 
 /** The connection is alive. It is checked when nothing arrives for a heartbeat and one more second. */

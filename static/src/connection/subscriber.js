@@ -48,6 +48,7 @@
  * @property {() => void} resync asks for all HTML
  * @property {() => void} showInterruption is called when an interruption has lasted for a while
  * @property {(status: string) => void} end is called if the page must not reconnect
+ * @property {() => void} resume subscribes again after end
  */
 
 export {};

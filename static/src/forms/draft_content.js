@@ -85,17 +85,18 @@ const fieldOf = (name) => withoutPrefix(name).replace(/\.\d+(\..*|$)/, "");
  * @param {string} address
  * @param {boolean} [isSigningIn] its submit has led to a sign-in, so it keeps what it has sent, and autocomplete="off"
  *   does not count
+ * @param {boolean} [returnsAtOnce] its page is being loaded again, so autocomplete="off" does not count
  * @returns {Draft}
  */
-export function takeDraft(form, address, isSigningIn) {
+export function takeDraft(form, address, isSigningIn, returnsAtOnce) {
 	const waiting = onTheirWay.get(form);
-	const mayKeep = (/** @type {Element} */ control) =>
-		!isSecret(control) && (!!isSigningIn || !isWithoutMemory(control));
+	const isForgotten = (/** @type {Element} */ element) => !isSigningIn && !returnsAtOnce && isWithoutMemory(element);
+	const mayKeep = (/** @type {Element} */ control) => !isSecret(control) && !isForgotten(control);
 	const isKept = (/** @type {Element} */ control) => mayKeep(control) && (!!isSigningIn || isUnsent(control, form));
 	const entries = controlsIn(form).filter((control) => hasEntry(control) && isKept(control));
 	const leftOutOf = isSigningIn ? () => "" : sentStartOf;
 	const texts = entries.flatMap((entry) => textsOf([entry]).map((text) => text.slice(leftOutOf(entry).length)));
-	const isUnsentForm = isSigningIn || !(isSubmitted(form) || dom(form).ariaBusy || isWithoutMemory(form));
+	const isUnsentForm = isSigningIn || !(isSubmitted(form) || dom(form).ariaBusy || isForgotten(form));
 	const isRendered = isUnsentForm && dom(form).hasAttribute(RESHAPED);
 	const origins = originsOf(form, entries);
 	const cells = Object.keys(origins).flatMap((list) => controlsOf(form, list));

@@ -5,9 +5,11 @@
 
 import { isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
 import { FORM, idOf } from "../fields/errors.js";
+import { formOf } from "../fields/fields.js";
 import { groupBy } from "../fields/identity.js";
+import { hasEntry } from "../fields/notes.js";
 import { lostTexts } from "../fields/snapshot.js";
-import { noteTurnedAway } from "../fields/unsaved.js";
+import { controlsIn, noteTurnedAway } from "../fields/unsaved.js";
 import { addressNow } from "../page/address.js";
 import { findForm } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
@@ -24,7 +26,7 @@ import {
 	takeDraft,
 } from "./draft_content.js";
 import { distrust } from "./memory.js";
-import { missingIn, quote } from "./lost_texts.js";
+import { missingIn, quote, textsOf } from "./lost_texts.js";
 import { userOf } from "./request.js";
 import { changeDrafts, readDrafts } from "./draft_store.js";
 
@@ -62,6 +64,13 @@ const isSameForm = (one, other) =>
 const isOfThisUser = ({ user }) => !user || user === userOf(page);
 
 /**
+ * Reports whether an element was hidden from a visitor who has no user. The next visitor would get its draft, like that of a guest.
+ * @param {Element} element
+ */
+const isOrphaned = (element) =>
+	!!dom(element).closest("[data-ls-withdrawn],[data-ls-scope][data-ls-status=denied]") && !userOf(page);
+
+/**
  * Replaces the drafts of a page by those of the forms that leave it.
  * @param {HTMLFormElement[]} forms
  * @param {string} address of the page
@@ -69,11 +78,13 @@ const isOfThisUser = ({ user }) => !user || user === userOf(page);
  * @param {Element} [options.root] its other fields leave too, and no browser restores them
  * @param {boolean} [options.byLoad] the browser can restore what the user or an update has set, which then needs its tokens
  * @param {boolean} [options.isForced] the user has not chosen to leave
+ * @param {boolean} [options.returnsAtOnce] the page is the next one of its own submit, so all entries but secrets are kept
  */
-export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
+export function keepDrafts(forms, address, { root, byLoad, isForced, returnsAtOnce } = {}) {
 	const used = forms.filter((form) => isUsed(form) || (byLoad && renderingsOf(form) > 0));
-	const drafts = used.map((form) => takeDraft(form, address));
-	if (root) drafts.unshift(takeOtherFields(root, address));
+	if (used.some(isOrphaned)) distrust(address); // the browser would restore their entries
+	const drafts = used.flatMap((form) => (isOrphaned(form) ? [] : takeDraft(form, address, false, returnsAtOnce)));
+	if (root) drafts.unshift(takeOtherFields(root, address, returnsAtOnce));
 	const taken = drafts
 		.filter((draft) => hasEntries(draft) || (byLoad && draft.tokens.length))
 		.map((draft) => ((isForced || isSigningIn) && hasEntries(draft) ? asDue(draft) : draft));
@@ -86,9 +97,13 @@ export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
 	forms.forEach(noteKept);
 }
 
-/** @param {Element} root @param {string} address @returns {Draft} */
-function takeOtherFields(root, address) {
-	return { ...withoutForm(address), saved: saveEntries(root, "page", (field) => !isWithoutMemory(field)) };
+/** @param {Element} root @param {string} address @param {boolean} [returnsAtOnce] @returns {Draft} */
+function takeOtherFields(root, address, returnsAtOnce) {
+	const isKept = (/** @type {Element} */ field) => !isOrphaned(field) && (!!returnsAtOnce || !isWithoutMemory(field));
+	const isOtherEntry = (/** @type {Element} */ control) =>
+		hasEntry(control) && isKept(control) && !dom(formOf(control))?.matches(FORM);
+	const texts = returnsAtOnce ? textsOf(controlsIn(root).filter(isOtherEntry)) : [];
+	return { ...withoutForm(address), saved: saveEntries(root, "page", isKept), texts };
 }
 
 /** Returns an empty draft that belongs to no form. @param {string} address @returns {Draft} */
@@ -204,7 +219,12 @@ export function returnDrafts() {
 	const formFor = formsOf(page);
 	/** @param {Draft} draft @returns {boolean} whether it has returned */
 	const give = (draft) => {
-		if (draft.record === "") return draft.address === addressNow() && !!putEntries(page, draft.saved, "page");
+		if (draft.record === "") {
+			if (draft.address !== addressNow()) return false;
+			putEntries(page, draft.saved, "page");
+			quote(undefined, missingIn(page, draft.texts));
+			return true;
+		}
 		const form = formFor(draft);
 		if (!form) return false;
 		putDraft(form, draft);

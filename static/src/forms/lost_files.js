@@ -10,7 +10,7 @@ import { fieldsWithFiles } from "./refused_files.js";
 /** @type {WeakMap<Element, string[]>} the names of the fields that had files in the draft of each form */
 const expected = new WeakMap();
 
-const lostText = () => translate("A file that you had chosen could not be kept. Please choose it again.");
+export const lostText = () => translate("A file that you had chosen could not be kept. Please choose it again.");
 
 /** @param {Element} form */
 const alertIn = (form) =>

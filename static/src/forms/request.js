@@ -5,6 +5,7 @@ import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { isCSRFName } from "../page/middleware.js";
 import { signedLanguage } from "../page/translate.js";
+import { userOf as userOfPage } from "../page/user.js";
 
 /** @type {Map<string, string>} by form id: the user for whom the server accepts the form, after it has named another one than the page */
 export const users = new Map();
@@ -18,8 +19,11 @@ export const randomPart = () => crypto.getRandomValues(new Uint32Array(4)).join(
 /** Returns a random key, with the visitor and the user for whom the form was rendered. @param {Element} form */
 export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
-	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
-	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
+	const ofPage = userOfPage(document);
+	const rendered = own?.value.split(".")[1];
+	const named = users.get(attribute(form, "data-ls-form"));
+	// The entries of a page that has a user never pass to another one.
+	const user = ofPage ? (named === ofPage ? named : rendered) || ofPage : (named ?? rendered);
 	const visitor = own
 		? own.value.split(".")[0].split("~")[1]
 		: document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");

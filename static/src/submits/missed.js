@@ -69,9 +69,9 @@ export function forgetQuotes() {
 	unreadQuotes.length = 0;
 }
 
-/** Makes the next document of this tab show a reason. @param {string} reason */
-export function showAfterLoad(reason) {
-	withStorage((storage) => storage.setItem(ITEM, reason));
+/** Makes the next document of this tab show a reason. @param {string} reason @param {boolean} [adds] it keeps an earlier one */
+export function showAfterLoad(reason, adds) {
+	withStorage((storage) => storage.setItem(ITEM, [adds && storage.getItem(ITEM), reason].filter(Boolean).join(" ")));
 }
 
 /** A visit can end without a page. Its message of success would then seem to be about the next action. @param {Event} event */

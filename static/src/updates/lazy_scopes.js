@@ -1,7 +1,6 @@
 // Lazy scopes: the page has a placeholder in their first place, and an empty one for each further component. The
 // answer to their subscribe replaces them.
 
-import { userOf } from "../connection/access.js";
 import { customsIn } from "../fields/custom_controls.js";
 import { EDITOR } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
@@ -10,6 +9,7 @@ import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
+import { userOf } from "../page/user.js";
 import { inScope } from "./places.js";
 
 export const LAZY = "data-ls-lazy";

@@ -363,6 +363,13 @@ export class Scope {
 		if (status === "denied") checkAccess(); // the cause can be a sign-out, which ends the whole page
 	}
 
+	resume() {
+		this.#reset();
+		this.#failure = undefined;
+		this.#show("connecting");
+		this.resync();
+	}
+
 	/** @param {Refusal} frame */
 	refused({ reason, retry, after = 0 }) {
 		this.answered = false;

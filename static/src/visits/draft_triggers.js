@@ -1,8 +1,11 @@
 // Tells the draft store when a page comes and goes, by a visit or by a load. forms/draft_rules.js has its rules.
 
 import { isAbandoned } from "../fields/abandoned.js";
+import { isSecret } from "../fields/entries.js";
 import { FORM } from "../fields/errors.js";
-import { unsentIn } from "../fields/unsaved.js";
+import { formOf } from "../fields/fields.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
+import { controlsIn, isUnsent, unsentIn } from "../fields/unsaved.js";
 import {
 	dropDraftsOfPage,
 	keepDrafts,
@@ -12,12 +15,15 @@ import {
 	quoteUnplaced,
 	returnDrafts,
 } from "../forms/draft_rules.js";
+import { lostText as fileLost } from "../forms/lost_files.js";
 import { textsOf, withoutQuotes } from "../forms/lost_texts.js";
 import { checkRestored, noteLeaving, refillKeptPage } from "../forms/restored.js";
 import { addressNow, isShown, pathAndQuery } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { recordOf, retire } from "../page/record.js";
+import { translate } from "../page/translate.js";
+import { showAfterLoad } from "../submits/missed.js";
 import { formsLeftBy } from "../updates/keepers.js";
 import { findRoot } from "./covered_paths.js";
 import { awaitsPage, isCurrent, keepsPositions, returnAddress, savedPosition, shownAddress } from "./position.js";
@@ -25,7 +31,8 @@ import { awaitsPage, isCurrent, keepsPositions, returnAddress, savedPosition, sh
 /** Selects what shows that the page has asked the user to reload it. */
 const ASKS_FOR_RELOAD = ".ls-notice button,[data-ls-status=denied],[data-ls-status=outdated]";
 
-let isReloading = false; // for a deploy, or because the next page of a submit is this one
+/** @type {"" | "deploy" | "next"} why the client loads the page again. next: it is the next page of its own submit. */
+let reloadCause = "";
 let keptAt = ""; // the address under which the document was last kept whole
 
 /**
@@ -79,13 +86,33 @@ export function finishDrafts() {
 /** While a position is being restored, visit.js knows when the page is complete. @param {Event} event */
 function onStatus({ target }) {
 	if (dom(target).matches?.("[data-ls-lazy]") && isCurrent()) finishDrafts();
+	// The drafts of a tab in the background are stored already, and a denial can forbid some.
+	if (document.hidden && document.querySelector("[data-ls-status=denied]")) keepPage(false);
 }
 
 /** Keeps the drafts before a load, or before the browser may discard the tab. @param {boolean} isForced */
 function keepPage(isForced) {
 	keptAt = returnAddress();
 	for (const address of new Set([addressNow(), keptAt])) noteLeaving(address);
-	keepDrafts(all(document.documentElement, FORM), keptAt, { byLoad: true, isForced });
+	const [page, returnsAtOnce] = [document.documentElement, reloadCause === "next"];
+	keepDrafts(all(page, FORM), keptAt, {
+		root: returnsAtOnce ? page : undefined,
+		byLoad: true,
+		isForced,
+		returnsAtOnce,
+	});
+}
+
+/** Makes the next page say which kind of entries no draft has kept. The draft of a form reports its files itself. */
+function reportSecrets() {
+	const lost = controlsIn(document.documentElement).filter((control) => {
+		const form = formOf(control);
+		const isEntered = notesOf(control).state === "typed" && hasEntry(control) && (!form || isUnsent(control, form));
+		return isEntered && isSecret(control) && !(control.matches("[type=file]") && dom(form)?.matches(FORM));
+	});
+	if (!lost.length) return;
+	const secretLost = translate("A password or another secret entry could not be kept. Please enter it again.");
+	showAfterLoad(lost.every((control) => control.matches("[type=file]")) ? fileLost() : secretLost, true);
 }
 
 /** Gives a document that the browser has loaded its drafts. */
@@ -109,16 +136,17 @@ function resumeAfterLoad() {
 export function watchDrafts() {
 	resumeAfterLoad();
 	addEventListener("lockstep:reload", ({ defaultPrevented }) => {
-		isReloading = !defaultPrevented;
+		reloadCause = defaultPrevented ? "" : "deploy";
 	});
 	addEventListener("lockstep:navigate", (event) => {
-		isReloading = isShown(new URL(/** @type {CustomEvent} */ (event).detail.url));
+		reloadCause = isShown(new URL(/** @type {CustomEvent} */ (event).detail.url)) ? "next" : "";
 	});
 	addEventListener("lockstep:visit", () => {
-		isReloading = false;
+		reloadCause = "";
 	});
 	addEventListener("pagehide", () => {
-		keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD));
+		if (reloadCause === "next") reportSecrets();
+		keepPage(!!reloadCause || !!document.querySelector(ASKS_FOR_RELOAD));
 		if (awaitsPage()) makeDue(pathAndQuery(location)); // a sign-in or a reload ends in the page that Back has chosen
 	});
 	addEventListener("pageshow", ({ persisted }) => {

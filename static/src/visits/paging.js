@@ -6,6 +6,7 @@ import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
+import { userOf } from "../page/user.js";
 import { isAttachment } from "../submits/download.js";
 import { backoff } from "../connection/backoff.js";
 import { removeChildren, replaceElement } from "../updates/tree.js";
@@ -30,9 +31,6 @@ export const lists = (page = document) => [...page.querySelectorAll(LIST)];
 const listsBehind = (page = document) => lists(page).filter((list) => !dom(list).closest("dialog"));
 const partsOf = (/** @type {Element} */ list) => [...list.children].filter((child) => dom(child).matches(PART));
 const allParts = () => lists().flatMap(partsOf);
-
-/** @param {Document} page @returns {string} the user for whom it was rendered, or "" */
-export const userOf = (page) => page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user") ?? "";
 
 /**
  * Fetches a page of the site. The request consumes no flash message, because its answer may never be shown.

@@ -4,9 +4,10 @@
 
 import { dom } from "../page/dom.js";
 import { DATA, hasEarlierScripts } from "../page/scripts.js";
+import { userOf } from "../page/user.js";
 import { findRoot, ROOT } from "./covered_paths.js";
 import { changeFrame, copyFrameTo, frameOf, includesFrame } from "./document_attributes.js";
-import { fetchPage, userOf } from "./paging.js";
+import { fetchPage } from "./paging.js";
 
 export const STYLES = "style,link[rel~=stylesheet i]";
 /** Selects what takes effect only in a load, or cannot be undone. */

@@ -104,7 +104,7 @@ func TestSignOutHidesThePageAndKeepsItsEntriesForTheSameUser(t *testing.T) {
 	s.user.Store("")
 	s.revoke(t, "ann")
 	p.WaitFor(isHidden)
-	waitForNotice(p, "Your access to this page has ended. You are no longer signed in. To get your unsent entries back, reload and sign in as the same user.")
+	waitForNotice(p, "Your access to this page has ended. You are no longer signed in. This tab keeps your unsent entries until you reload or close it.")
 	fixture.WantJS(t, p, `[details, hint].some(e => e.checkVisibility()) + " " + find("ann") + " " + note.value`, "false false unsent")
 	p.Click(".ls-notice button")
 	p.WaitText("h1", "Hello")
@@ -161,7 +161,7 @@ func TestDeniedObjectIsHiddenAndKeepsOnlyEntries(t *testing.T) {
 		st.Send(fixture.Frame{T: "no", N: sub.N, S: sub.S, Reason: "denied"})
 	}
 	p.WaitFor(fixture.ScopeStatuses + ` === "denied,denied,connected"`)
-	waitForNotice(p, "A part of this page is hidden, because your access to it has ended.")
+	waitForNotice(p, "A part of this page is hidden, because your access to it has ended. Hidden entries cannot be restored.")
 	fixture.WantJS(t, p, `[document.body.innerHTML.includes("salary"), find("address"), find("public"), typed.value].join()`, "false,false,true,unsent")
 	p.Quiet()
 }
