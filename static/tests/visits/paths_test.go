@@ -152,13 +152,16 @@ func TestS29_FormsNextAndRedirectsAreVisits(t *testing.T) {
 	awaitBoard(p, "2")
 
 	navigate := func(url string) (isVisit bool) {
-		return !p.Bool(fmt.Sprintf(`document.dispatchEvent(new CustomEvent("lockstep:navigate", {detail: {url: %q}, bubbles: true, cancelable: true}))`, url))
+		return !p.Bool(fmt.Sprintf(`document.dispatchEvent(new CustomEvent("lockstep:navigate", {detail: {url: new URL(%q, location).href}, bubbles: true, cancelable: true}))`, url))
 	}
-	for _, url := range []string{"/boardsx/1", "/", "//other.invalid/boards/1", "#last"} {
+	for _, url := range []string{"/boardsx/1", "/", "//other.invalid/boards/1"} {
 		if navigate(url) {
 			t.Errorf("%s is a visit", url)
 		}
 	}
+	p.Eval(`document.querySelector("h1").append(" is old")`, nil)
+	navigate("#last") // the open page is fetched too
+	p.WaitFor(`document.querySelector("h1").textContent === "2" && location.hash === "#last"`)
 	navigate("/boards/focus")
 	awaitBoard(p, "focus")
 	p.WaitFor(`document.activeElement === draft`)
