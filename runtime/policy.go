@@ -44,6 +44,7 @@ func (rt *Runtime) askToRead(ctx context.Context, name string, policy func(conte
 			policy = q.Policy
 		}
 	}
+	rule.NotePolicy(ctx, policy)
 	return rt.ask(ctx, name, policy, r)
 }
 

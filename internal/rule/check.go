@@ -2,6 +2,7 @@ package rule
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -13,8 +14,7 @@ type Check struct {
 	mu      sync.Mutex
 	allowed []question
 
-	isLastPrivate atomic.Bool // NotePublic has not reported the last question
-	wasPrivate    atomic.Bool // the same for one before it
+	asked, public atomic.Int32 // all questions, and those that NotePublic has reported
 }
 
 type question struct {
@@ -35,23 +35,45 @@ func (c *Check) Context(ctx context.Context) context.Context {
 	if c == nil {
 		return ctx
 	}
-	if c.isLastPrivate.Swap(true) {
-		c.wasPrivate.Store(true)
-	}
+	c.asked.Add(1)
 	return checking{ctx, c}
 }
 
-// IsPublic reports whether [Public] rules have answered each question. A nil Check is not public.
+// IsPublic reports whether there was a question, and each was answered without a function of the application. A nil Check is not public.
 func (c *Check) IsPublic() bool {
-	return c != nil && !c.isLastPrivate.Load() && !c.wasPrivate.Load()
+	return c != nil && c.public.Load() > 0 && c.public.Load() == c.asked.Load()
 }
 
-// NotePublic records that only [Public] rules decide the question of ctx.
+// NotePublic records that only [Allow] decides the question of ctx.
 func NotePublic(ctx context.Context) {
 	if current, ok := ctx.(checking); ok {
-		current.check.isLastPrivate.Store(false)
+		current.check.public.Add(1)
 	}
 }
+
+// IsAllow reports whether a function is [Allow].
+func IsAllow(f Func) bool { return codeOf(f) == codeOf(Allow) }
+
+// codeOfRules has the code of the functions in the policies that actors.Rules returns.
+var codeOfRules sync.Map
+
+// OfRules marks a function of a policy as made by actors.Rules, and returns it.
+func OfRules[F any](f F) F {
+	codeOfRules.Store(codeOf(f), true)
+	return f
+}
+
+// NotePolicy is called with the function of a policy that gets the question of ctx. If the application has written that function, the Check
+// is not public, even if the function passes the question on to public rules.
+func NotePolicy(ctx context.Context, f any) {
+	if current, ok := ctx.(checking); ok {
+		if _, known := codeOfRules.Load(codeOf(f)); !known {
+			current.check.asked.Add(1)
+		}
+	}
+}
+
+func codeOf(function any) uintptr { return reflect.ValueOf(function).Pointer() }
 
 // Ask calls the function of a policy's rule, unless ctx is that of a Check in which the rule has allowed reading the same id.
 func Ask(ctx context.Context, policy any, subject Subject, decide Func, id string, input any) error {

@@ -160,7 +160,10 @@ func TestOnlyPrivatePagesAreRenewedEvery30Seconds(t *testing.T) {
 	public := []actors.Rule{essays.Public()}
 	guarded := []actors.Rule{essays.Public(), sharedProse.Readers(hasReader)}
 	passOn := []realtime.Middleware{func(next realtime.SubscribeFunc) realtime.SubscribeFunc { return next }}
-	wrap := func(p *actors.Policy) { p.Subscribe = actors.InsecureAllowAll().Subscribe }
+	wrap := func(p *actors.Policy) {
+		inner := p.Subscribe
+		p.Subscribe = func(ctx context.Context, r actors.Request) error { return inner(ctx, r) }
+	}
 	for name, c := range map[string]struct {
 		site      *diary
 		isRenewed bool
@@ -173,7 +176,7 @@ func TestOnlyPrivatePagesAreRenewedEvery30Seconds(t *testing.T) {
 		"a rule of an inner component":    {&diary{anonymous: true, rules: guarded, shows: outerProse}, true},
 		"PerViewer":                       {&diary{anonymous: true, rules: public, shows: ownProse}, true},
 		"Subscribe":                       {&diary{anonymous: true, rules: public, config: web.Config{Subscribe: passOn}}, true},
-		"a function beside public rules":  {&diary{anonymous: true, rules: public, wrap: wrap}, true},
+		"a function around public rules":  {&diary{anonymous: true, rules: public, wrap: wrap}, true},
 		"a policy of functions":           {&diary{anonymous: true, rules: []actors.Rule{actors.Otherwise(actors.InsecureAllowAll())}}, true},
 		"a longer Renew":                  {&diary{config: web.Config{Renew: time.Hour}}, false},
 		"a longer Renew, at a mount":      {&diary{config: web.Config{Renew: time.Hour}, mount: "/staff"}, true},
