@@ -11,7 +11,7 @@ import { backoff } from "./backoff.js";
 import { cancelReload, reloadSoon } from "./deploy.js";
 import { asksToSignIn } from "./diagnosis.js";
 import { showEnd } from "./notice.js";
-import { finish, probeServer, resume, wasTurnedAway } from "./socket.js";
+import { finish, probeServer, reconnect, resume, wasTurnedAway } from "./socket.js";
 
 /** @type {{title: string, display: string, focus: any, left: number, top: number} | undefined} what hiding has changed */
 let hidden;
@@ -62,9 +62,11 @@ export async function checkAccess() {
 	isChecking = true;
 	const response = await probeServer();
 	const isOwn = () => (userIn(response) ?? userOf(document)) === userOf(document);
+	const wasGuest = !userOf(document);
 	const needsCopy = hidden ? isOwn() : wasTurnedAway() || !isOwn();
 	if (needsCopy) await fetchCopy().catch(() => {}); // the next occasion asks again
-	if (wasTurnedAway() && !hidden && response?.ok && isOwn()) resume();
+	if (wasTurnedAway() && !hidden && userOf(document) && response?.ok && isOwn()) resume();
+	else if (wasGuest && userOf(document)) reconnect(); // its Objects are still the guest's
 	isChecking = false;
 	if (wasTurnedAway()) checkLater();
 	else tries = 0;

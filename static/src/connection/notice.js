@@ -32,7 +32,7 @@ const statuses = new Map();
 let region;
 let isWaiting = false; // the user has asked for a page that the server has not delivered
 let end = ""; // the text of a hidden page
-let offersSignIn = false; // its user has gone
+let offersSignIn = false; // its user has gone, and has left entries
 let message = ""; // that the notice has, or is about to get
 
 /** Returns the statuses of the page and of the scopes in it. */
@@ -83,7 +83,7 @@ function fateOfEntries() {
  */
 export function showEnd(reason) {
 	end = reason === undefined ? "" : texts("denied", reason, fateOfEntries());
-	offersSignIn = !!reason;
+	offersSignIn = !!reason && hasUnsaved();
 	showNotice();
 	return text("denied");
 }

@@ -172,6 +172,7 @@ export class Scope {
 	#renewed = false; // its token comes from a fresh copy of the page, and was not accepted yet
 	#tries = 0;
 	#wasRefused = false;
+	#isDeniedByRule = false; // it stays denied until a subscribe is answered
 	#hadContent = false; // an answer has brought HTML
 	/** @type {HTMLElement[]} */
 	#hiddenPortals = [];
@@ -308,6 +309,7 @@ export class Scope {
 
 	/** @param {string} status */
 	#show(status) {
+		if (this.#isDeniedByRule) status = "denied";
 		const before = attribute(this.element, STATUS);
 		this.#status = status;
 		if (before === status) return;
@@ -364,6 +366,7 @@ export class Scope {
 	}
 
 	resume() {
+		if (this.#isDeniedByRule) return void this.#renew(); // it may have lost its places
 		this.#reset();
 		this.#failure = undefined;
 		this.#show("connecting");
@@ -387,6 +390,7 @@ export class Scope {
 			this.end("behind");
 			this.#later(60000);
 		} else if (reason === "denied") {
+			this.#isDeniedByRule = true;
 			this.end("denied");
 			this.#empty();
 		} else this.end("gone");
@@ -422,6 +426,7 @@ export class Scope {
 		change(() => this.#morph(this.element, fresh));
 		announce(this.element, "update", { target: "", revision: attribute(fresh, "data-ls-revision") });
 		this.#renewed = true;
+		this.ended = "";
 		this.#tries = tries;
 		this.resync();
 	}
@@ -432,6 +437,7 @@ export class Scope {
 		const limit = i === this.instance ? BigInt(r) : 0n;
 		for (const place of inScope(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
 		this.instance = i;
+		this.#isDeniedByRule = false;
 		this.answered = true;
 		this.#hadContent ||= f.length > 0;
 		this.#reset(!f[0]); // a poll names the version that the scope shows after the updates that wait

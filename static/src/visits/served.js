@@ -110,7 +110,7 @@ async function fetchCopy(signal) {
  */
 export async function fits(candidate, signal) {
 	const { page, change, isBackground } = candidate;
-	if (!findRoot(page) || readerOf(page) !== loaded.reader) return false;
+	if (!findRoot(page) || readerOf(page) !== loaded.reader || userOf(page) !== userOf(document)) return false;
 	if (change === "swap" && dom(findRoot(page))?.localName !== dom(findRoot())?.localName) return false;
 	const isDisconnected = /outdated|denied/.test(document.documentElement.dataset.lsStatus ?? ""); // permanently
 	const hasAssets = await hasSameAssets(candidate, signal).catch(() => isBackground); // an address can be malformed

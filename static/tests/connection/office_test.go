@@ -2,6 +2,7 @@ package connection_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -16,6 +17,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
@@ -33,9 +35,11 @@ func visitorOf(ctx context.Context) string {
 // office is a site with forms, whose middleware takes the visitor from a field.
 type office struct {
 	renew       time.Duration
-	isAnonymous bool // it has no Identify
-	isGuarded   bool // the middleware refuses guests
-	isReleased  bool // its pages have the client of the last release
+	attributes  string // of the body
+	isAnonymous bool   // it has no Identify
+	isGuarded   bool   // the middleware refuses guests
+	isReleased  bool   // its pages have the client of the last release
+	reloadsUser bool   // Subscribe does, as in the starter, and refuses guests and "ann:removed"
 
 	visitor atomic.Value // "NAME" or "NAME:ROLE"
 	refused atomic.Value // the start of the paths that the middleware refuses, or ""
@@ -49,6 +53,9 @@ var (
 		return fixture.Parts(`<div><i id="notes">`, len(d.Notes), `</i><b id="who">`, visitor, `</b>`,
 			fixture.Within(views.Form(fixture.AddNote, "/note"), fixture.NoteFields("note")), `</div>`)
 	}).PerViewer()
+	officeCount = views.Component1("office_count", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+		return fixture.Parts(`<p id="count">`, len(d.Notes), `</p>`)
+	})
 	officePeople = views.Presence("office_people", func(people []views.Person) templ.Component {
 		return fixture.Parts(`<p id="people">`, len(people), `</p>`)
 	})
@@ -71,14 +78,18 @@ func (s *office) open(t *testing.T, visitor string, body ...any) *chromiumtest.P
 			return web.Identity{Principal: name}
 		}
 	}
+	if s.reloadsUser {
+		cfg.Recheck, cfg.Subscribe = soon/2, []realtime.Middleware{s.reloadUser}
+	}
 	var err error
 	if s.live, err = web.New(runtimetest.Open(t, fixture.Desks).Runtime, cfg); err != nil {
 		t.Fatal(err)
 	}
 	ref := fixture.Desks.Ref("a")
 	page := func(r *http.Request) (templ.Component, error) {
-		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Office</title>`, views.Script(), `</head><body><h1>Hello `,
-			visitorOf(r.Context()), `</h1>`, fixture.Within(views.Object(ref), officeDesk, fixture.Parts(body...)), `</body></html>`), nil
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Office</title>`, views.Script(), `</head><body `, s.attributes, `><h1>Hello `,
+			visitorOf(r.Context()), `</h1>`, fixture.Within(views.Object(ref), officeDesk, fixture.Parts(body...)),
+			fixture.Within(views.Object(ref), `<h2 id="heading">Notes</h2>`, officeCount), `</body></html>`), nil
 	}
 	desk := func(*http.Request) (actors.Ref[fixture.Desk], error) { return ref, nil }
 	r := chi.NewRouter()
@@ -96,6 +107,15 @@ func (s *office) open(t *testing.T, visitor string, body ...any) *chromiumtest.P
 	p.Goto(srv.URL)
 	fixture.Connected(p)
 	return p
+}
+
+func (s *office) reloadUser(next realtime.SubscribeFunc) realtime.SubscribeFunc {
+	return func(ctx context.Context, r actors.Request) error {
+		if visitor := s.visitor.Load(); visitor == "" || visitor == "ann:removed" {
+			return errors.New("no right")
+		}
+		return next(ctx, r)
+	}
 }
 
 func (s *office) middleware(t *testing.T) func(http.Handler) http.Handler {
@@ -126,7 +146,10 @@ func untilAfterReturn(p *chromiumtest.Page, condition string) {
 	p.WaitFor(`(` + returnToTab + `, ` + condition + `)`)
 }
 
-const soon = 600 * time.Millisecond // a Renew
+const (
+	soon      = 600 * time.Millisecond // a Renew
+	knowsUser = `!!document.querySelector("[data-ls-user]")`
+)
 
 func TestPageOpenedAsGuestKeepsEntriesFromTheNextUser(t *testing.T) {
 	for name, renew := range map[string]time.Duration{"it learns at a renewal": soon, "it learns at a return": time.Hour} {
@@ -134,11 +157,10 @@ func TestPageOpenedAsGuestKeepsEntriesFromTheNextUser(t *testing.T) {
 			s := &office{renew: renew}
 			p := s.open(t, "")
 			s.visitor.Store("ann")
-			if renew == soon {
-				p.WaitText("#who", "ann")
-			} else {
-				untilAfterReturn(p, `!!document.querySelector("[data-ls-user]")`)
+			if renew != soon {
+				untilAfterReturn(p, knowsUser)
 			}
+			p.WaitText("#who", "ann")
 			p.Type("#note", "secret")
 			s.visitor.Store("ben")
 			untilAfterReturn(p, isHidden+` && !!document.querySelector(".ls-notice button")`)
@@ -167,6 +189,63 @@ func TestHiddenPageReturnsWithAllEntriesForItsUser(t *testing.T) {
 	fixture.WantJS(t, p, state+` + document.querySelector(".ls-notice").textContent`, before)
 	p.Click("#note-go")
 	p.WaitText("#notes", "1")
+}
+
+func TestEmptiedObjectReturnsWithItsUser(t *testing.T) {
+	s := &office{renew: time.Hour, isGuarded: true, reloadsUser: true}
+	p := s.open(t, "ann")
+	p.Type("#note", "unsent")
+	s.visitor.Store("ann:removed")
+	p.WaitFor(`!window.heading`)
+	s.visitor.Store("")
+	untilAfterReturn(p, isHidden)
+	s.visitor.Store("ann")
+	untilAfterReturn(p, `note.checkVisibility()`)
+	p.WaitFor(`[window.heading?.textContent, window.count?.textContent, note.value, document.querySelector(".ls-notice").textContent].join() === "Notes,0,unsent,"`)
+}
+
+func TestDeniedObjectStaysHiddenWhenItsPageReturns(t *testing.T) {
+	s := &office{renew: time.Hour, isGuarded: true, reloadsUser: true}
+	p := s.open(t, "ann")
+	p.Type("#note", "unsent")
+	s.visitor.Store("ann:removed")
+	p.WaitFor(`!note.checkVisibility()`)
+	s.visitor.Store("")
+	untilAfterReturn(p, isHidden)
+	p.Eval(`window.wasShown = false
+		new MutationObserver(() => wasShown ||= note.checkVisibility()).observe(document, { subtree: true, attributes: true })`, nil)
+	s.visitor.Store("ann:removed")
+	untilAfterReturn(p, `document.body.checkVisibility()`)
+	waitForNotice(p, "A part of this page is hidden, because your access to it has ended.")
+	fixture.WantJS(t, p, `wasShown + ""`, "false")
+}
+
+func TestVisitAfterASignOutBringsAGuestsPage(t *testing.T) {
+	s := &office{attributes: `data-ls-visit="/"`}
+	p := s.open(t, "", `<a id="link" href="/?next">next</a>`)
+	s.visitor.Store("ann")
+	untilAfterReturn(p, knowsUser)
+	p.WaitText("#who", "ann")
+	s.visitor.Store("")
+	p.Eval(`link.click()`, nil)
+	p.WaitFor(`document.readyState === "complete" && !` + knowsUser)
+	fixture.Connected(p)
+	p.Type("#note", "of a guest\r")
+	p.WaitText("#notes", "1")
+}
+
+func TestHiddenObjectWithoutIdentifyDoesNotReturnForTheNextUser(t *testing.T) {
+	s := &office{renew: soon, isAnonymous: true}
+	p := s.open(t, "ann")
+	p.Type("#note", "secret")
+	s.refused.Store("/lockstep/")
+	p.WaitFor(`!note.checkVisibility()`)
+	s.visitor.Store("ben")
+	s.refused.Store("")
+	// The second check begins only after the first one has ended.
+	p.Eval(`window.checks = 0; const original = fetch; window.fetch = (url, init) => (checks += init?.method === "HEAD", original(url, init))`, nil)
+	untilAfterReturn(p, `checks > 2`)
+	fixture.WantJS(t, p, `note.checkVisibility() + ""`, "false")
 }
 
 func TestPageContinuesByItselfAfterAShortRefusal(t *testing.T) {
