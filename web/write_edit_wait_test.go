@@ -4,7 +4,6 @@ import (
 	"database/sql"
 	"fmt"
 	"net/http"
-	"strconv"
 	"sync"
 	"testing"
 
@@ -51,26 +50,40 @@ var editNumberedBooking = views.DefineForm[actors.Edit[numberedBooking]]("edit_n
 func TestE7_EditsThatLockAtOnePathWaitForNoOtherRecord(t *testing.T) {
 	h := openHotel(t, "postgres")
 	route := web.WriteCommand(h.process(t).live(t), editNumberedBooking, func(r *http.Request, tx *sql.Tx, edit actors.Edit[numberedBooking]) error {
-		inQuery, _ := strconv.Atoi(r.URL.Query().Get("id")) // 0 if the edit has the id
-		_, err := tx.ExecContext(r.Context(), `SELECT FROM bookings WHERE id = $1 FOR UPDATE`, inQuery+edit.Value().ID)
+		_, err := tx.ExecContext(r.Context(), `SELECT FROM bookings WHERE id = $1 FOR UPDATE`, edit.Value().ID)
 		return err
 	}, web.Answer{Next: "/", Editable: []string{"id", "guest"}})
-	for name, c := range map[string]func(id int) (query, edit string){
-		"query": func(id int) (string, string) { return fmt.Sprint("?id=", id), newGuest },
-		"id":    func(id int) (string, string) { return "", fmt.Sprintf(`{"from":{"id":%d},"to":{"id":%[1]d}}`, id) },
-	} {
-		t.Run(name, func(t *testing.T) {
-			h := h.in(t)
-			request := func(id int) *http.Request {
-				query, edit := c(id)
-				r := bookingRequest(0, edit)
-				r.RequestURI += query
-				r.URL, _ = r.URL.Parse(r.RequestURI) // it is valid
-				return r
-			}
-			h.whileEditWaits(route, request(5), func() { h.wantSaved(route, request(1)) })
-		})
+	request := func(id int) *http.Request {
+		return bookingRequest(0, fmt.Sprintf(`{"from":{"id":%d},"to":{"id":%[1]d}}`, id))
 	}
+	h.whileEditWaits(route, request(5), func() { h.wantSaved(route, request(1)) })
+}
+
+// The two editors have come from different pages of a list. The function counts as locking, and does not lock the booking.
+func TestE7_EditsWithDifferentQueriesLoseNoChange(t *testing.T) {
+	h := openHotel(t, "postgres")
+	request := func(edit, query string) *http.Request {
+		r := bookingRequest(1, edit)
+		r.RequestURI, r.URL.RawQuery = r.RequestURI+"?"+query, query
+		return r
+	}
+	route, second := routeWith(runInSQL), h.process(t).live(t)
+	s := bookingSaver{last: `UPDATE rooms SET saves = (SELECT count(*) FROM booking_log) WHERE id = 2`}
+	h.cross(h.process(t).live(t), route, s, request(newGuest, "page=1"), func() { h.wantSaved(route(second, s), request(newNote, "page=2")) })
+	h.wantRows(t, `bookings WHERE guest = 'Ann' AND note = 'late'`, 1)
+}
+
+// The foreign key of the log takes a lock, so the store reads the trigger.
+func TestE7_CommentInATriggerIsNoLock(t *testing.T) {
+	h := openHotel(t, "postgres")
+	h.exec(`CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+			-- It's for UPDATE and INSERT.
+			INSERT INTO booking_log /* * for share */ VALUES (NEW.id); RETURN NULL; END $$;
+		CREATE TRIGGER audit AFTER UPDATE ON bookings FOR EACH ROW EXECUTE FUNCTION audit()`)
+	h.cross(h.process(t).live(t), routeWith(runInSQL), bookingSaver{}, bookingRequest(2, newGuest), func() {
+		h.runJob(`UPDATE bookings SET note = 'late' WHERE id = 2`)
+	})
+	h.wantRows(t, `bookings WHERE guest = 'Ann' AND note = 'late'`, 1)
 }
 
 // In each try, a job changes a row that the edit will write, unless it has to wait.

@@ -35,8 +35,8 @@ var (
 	errHiddenConflict = errors.New("a statement has lost against another transaction, and the function has not returned that error")
 )
 
-// lockWaitPerTry, times the number of the try, limits each wait of a try that locks tables. Their other writers wait behind it.
-const lockWaitPerTry = 50 * time.Millisecond
+// tableWait limits each wait of a try that locks tables. Their other writers wait behind it, and so do those of rows that refer to them.
+const tableWait = 100 * time.Millisecond
 
 // writeEdit runs the tries of an edit. With a snapshot, it can never write a row that others change all the time. So after
 // writes.PoliteTries it locks the tables in which it has lost, before it takes the snapshot. A row cannot be locked that early.
@@ -47,7 +47,7 @@ func (s *engine) writeEdit(ctx context.Context, rows store.RowsWrite) (written s
 	err = s.edits.Retry(ctx, rows.Edit, s.cfg.Limit, func() bool { return !hasSnapshot }, func(n int) (again bool, err error) {
 		try := &editTry{hasSnapshot: hasSnapshot, record: record}
 		if hasSnapshot && n > writes.PoliteTries {
-			try.tables, try.lockWait = busy, time.Duration(n)*lockWaitPerTry
+			try.tables = busy
 		}
 		written, err = s.tryWriteRows(ctx, rows, try)
 		if errors.Is(err, errWrongLevel) {
@@ -77,10 +77,9 @@ func (s *engine) guessLevel(form string, hasSnapshot bool) {
 // editTry is what one try of an edit adds to a write. All of its statements travel with BEGIN or COMMIT. For another write it is nil, and
 // adds nothing.
 type editTry struct {
-	hasSnapshot bool          // the level is REPEATABLE READ, and not the application's
-	record      int64         // the advisory lock for store.Edit.Record
-	tables      []string      // to lock before the snapshot, as statements spell them
-	lockWait    time.Duration // applies only with tables
+	hasSnapshot bool     // the level is REPEATABLE READ, and not the application's
+	record      int64    // the advisory lock for store.Edit.Record
+	tables      []string // to lock before the snapshot, as statements spell them
 
 	hasBegun   bool // the function was called
 	statements editStatements
@@ -100,7 +99,7 @@ func (e *editTry) begin(p *pipe) {
 	}
 	p.add(editBegin, nil)
 	if len(e.tables) > 0 { // neither statement takes the snapshot, or can have parameters
-		p.addText(fmt.Sprint("SET LOCAL lock_timeout = ", e.lockWait.Milliseconds()), nil)
+		p.addText(fmt.Sprint("SET LOCAL lock_timeout = ", tableWait.Milliseconds()), nil)
 		p.addText("LOCK TABLE "+strings.Join(e.tables, ", ")+" IN EXCLUSIVE MODE", nil) // a weaker mode would deadlock with FOR UPDATE
 	}
 }
@@ -135,7 +134,7 @@ func (e *editTry) noteError(text string, err error) error {
 	return err
 }
 
-// lacksLock reports whether the try has failed only because it locks tables: it has waited for lockWait, or the store cannot lock them, as
+// lacksLock reports whether the try has failed only because it locks tables: it has waited for tableWait, or the store cannot lock them, as
 // if the function reaches them through a role or a search path of its own.
 func (e *editTry) lacksLock(err error) bool {
 	return len(e.tables) > 0 && (code(err) == "55P03" || !e.hasBegun && code(err) != "" && !readOnly(err)) // lock_not_available
@@ -186,7 +185,7 @@ func (e *editTry) checkLevel(p *pipe) {
 	if e.needsCheck() {
 		written, calls := e.statements.names()
 		p.add(editNoJIT, nil)
-		p.add(editCheckLevel, nil, e.hasSnapshot, e.record, len(e.tables) > 0, written, calls, rowLock, advisoryLock)
+		p.add(editCheckLevel, nil, e.hasSnapshot, e.record, len(e.tables) > 0, written, calls, rowLock, advisoryLock, quotedOrComment)
 	}
 }
 

@@ -14,12 +14,14 @@ import (
 const (
 	rowLock      = `\Wfor\s+(no\s+key\s+update|update|key\s+share|share)(\W|$)`
 	advisoryLock = `pg_(try_)?advisory_(xact_)?lock`
+
+	quotedOrComment = `("[^"]*"|'[^']*')|--[^\n]*|/\*(?:[^*]|\*+[^*/])*\*+/`
 )
 
 const sqlName = `(?:"[^"]+"|[\pL_][\pL\d_$]*)`
 
 var (
-	literalOrComment = regexp.MustCompile(`"[^"]*"|'[^']*'|--.*|(?s:/\*.*?\*/)`)
+	literalOrComment = regexp.MustCompile(quotedOrComment)
 	explicitLock     = regexp.MustCompile(`(?i)` + rowLock + `|` + advisoryLock + `|^\s*lock\s`)
 	readingStatement = regexp.MustCompile(`(?i)\bselect\b|^\s*(call|execute|table)\s`)
 	calledName       = regexp.MustCompile(sqlName + `\s*\(`)

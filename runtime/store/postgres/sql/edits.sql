@@ -14,12 +14,12 @@ SET CONSTRAINTS ALL IMMEDIATE
 -- Keeps the server from compiling EditCheckLevel, whose estimated cost includes the parts that seldom run (E7).
 SET LOCAL jit = off
 
--- name: EditCheckLevel(has_snapshot, record, locks_tables, written, calls, row_lock, advisory_lock)
+-- name: EditCheckLevel(has_snapshot, record, locks_tables, written, calls, row_lock, advisory_lock, quoted_or_comment)
 -- Fails, so that the COMMIT behind it is skipped, unless the transaction has either a snapshot or locks of the application (E7). A level that
 -- the application has raised counts as a lock, because it is to be kept as well.
 -- Foreign keys and the store also take locks. So each lock in "held" that the function's statements do not explain gives a pattern in
 -- "suspected", and counts only if a text in "reached" matches that. Those are the views that the transaction has used, the triggers of the
--- tables that it has written, and the stored functions that it or one of these texts calls. They are read only if there is a pattern.
+-- tables that it has written, and the stored functions that it or one of these texts calls, without their comments. They are read only if there is a pattern.
 WITH RECURSIVE held AS MATERIALIZED (
 	SELECT l.relation, l.mode FROM pg_catalog.pg_locks l
 	WHERE l.pid = pg_backend_pid()
@@ -41,7 +41,8 @@ WITH RECURSIVE held AS MATERIALIZED (
 	UNION SELECT pg_get_viewdef(h.relation) FROM held h
 	UNION SELECT (SELECT string_agg(t.tgfoid::regproc || '(', ' ') FROM pg_catalog.pg_trigger t
 		WHERE t.tgrelid = h.relation AND NOT t.tgisinternal AND t.tgenabled <> 'D') FROM held h WHERE h.mode = 'RowExclusiveLock'
-	UNION SELECT (SELECT string_agg(coalesce(pg_get_function_sqlbody(p.oid), p.prosrc), ' ') FROM pg_catalog.pg_proc p
+	UNION SELECT (SELECT string_agg(regexp_replace(coalesce(pg_get_function_sqlbody(p.oid), p.prosrc), @quoted_or_comment::text, '\1 ', 'g'), ' ')
+		FROM pg_catalog.pg_proc p
 		WHERE p.proname = ANY (ARRAY[m[1], lower(m[1])]::name[]) AND p.oid::bigint >= 16384 /* not built in */)
 		FROM reached r, regexp_matches(r.body, '([^\s".,;()=<>|+*/:!-]+)"?\s*\(', 'g') m
 )
