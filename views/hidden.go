@@ -25,12 +25,21 @@ var (
 
 // keepSentHidden returns the filled content of a plain form with the sent values in its hidden inputs, except in those whose value the
 // template derives from the entries. The fields are the calls of Field in that content.
+//
+// A value is derived if it differs from the one that the template renders without entries. Later entries can make the two equal again, so
+// the form's record remembers that.
 func (c *formComponent) keepSentHidden(ctx context.Context, f frame, children templ.Component, content []byte, fields []field) ([]byte, error) {
 	sent := f.sent()
 	if sent == nil || !takesEntries(content) {
 		return content, nil
 	}
-	newer := c.singleHidden(content)
+	newer, derived := c.singleHidden(content), &f.page.form.derived
+	maps.DeleteFunc(newer, func(name, _ string) bool {
+		if sent.arrived[derivedMark(name)] {
+			*derived = append(*derived, derivedMark(name))
+		}
+		return sent.arrived[derivedMark(name)]
+	})
 	for _, field := range fields {
 		if _, isHidden := newer[field.name]; isHidden && field.value != nil { // it shows the sent value already
 			newer[field.name] = first(form.Element{Type: "hidden", Language: field.language, Field: field.declared()}.Format(field.value))
@@ -47,7 +56,11 @@ func (c *formComponent) keepSentHidden(ctx context.Context, f frame, children te
 	storedValues := c.singleHidden(pristine.page.fillFields(stored))
 	maps.DeleteFunc(newer, func(name, value string) bool {
 		storedValue, ok := storedValues[name]
-		return !ok || storedValue != value
+		isDerived := !ok || storedValue != value
+		if isDerived {
+			*derived = append(*derived, derivedMark(name))
+		}
+		return isDerived
 	})
 	if len(newer) == 0 {
 		return content, nil

@@ -5,6 +5,7 @@ import (
 	"html"
 	"iter"
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -24,6 +25,7 @@ type openForm struct {
 	times        map[int][]byte  // marks by offset
 	emptySelects map[string]bool // of an edit form: the names of the selects for which a browser may send nothing
 	replacedID   *string         // the hidden id that Field was given, if the form shows the sent one
+	derived      []form.Mark     // of a plain form: the hidden values that follow from its entries
 }
 
 // addList records a list that the form shows.
@@ -51,6 +53,10 @@ func (f *openForm) addTime(mark form.Mark, offset int) {
 // record returns the hidden field with the record of the form's content. It must precede all files. typed is the result of typedMarks.
 func (f *openForm) record(content []byte, typed string) string {
 	var marks strings.Builder
+	slices.Sort(f.derived)
+	for _, mark := range f.derived {
+		marks.WriteString(string(mark))
+	}
 	var hidden []control
 	sending := map[string]int{} // by name: the fields for which a browser sends a value in any case
 	for c := range controls(content) {
@@ -119,8 +125,9 @@ func cutRow(name string) (row, field string, ok bool) {
 	return "", "", false
 }
 
-// Marks of a checkbox or a select with several choices, of a file input, and of a further field with the same name.
+// Marks of a checkbox or a select with several choices, of a derived hidden value, of a file input, and of a further field with the same name.
 func boxMark(name, value string) form.Mark { return form.MarkOf(name, "="+value) }
+func derivedMark(name string) form.Mark    { return form.MarkOf(name, "derived") }
 func fileMark(name string) form.Mark       { return form.MarkOf(name, "file") }
 func positionMark(name string, position int) form.Mark {
 	return form.MarkOf(name, strconv.Itoa(position))

@@ -56,6 +56,22 @@ func TestS46_AnswerKeepsTheVersionThatItsEntriesWereMadeUnder(t *testing.T) {
 	}
 }
 
+func TestS46_HiddenValueFollowsItsEntryBackToTheFirstValue(t *testing.T) {
+	prices := map[string]int{"North": 10, "South": 20}
+	s := newPlainSite(t, patron{Name: "North"}, web.Config{}, func(w *editTemplate, p patron) {
+		w.field(`<input @>`, "name", p.Name)
+		building, _ := views.Entered(w.ctx, "name", p.Name)
+		fmt.Fprintf(w, `<input type="hidden" name="notes" value="%d">`, prices[building])
+	})
+	tab := s.open().set("name", "South").press("rooms").press("rooms")
+	if tab.set("name", "North").press("rooms"); strings.Contains(tab.html, "This form has changed") {
+		t.Error("the form says that it has changed, although no one has saved")
+	}
+	if tab.submit(303); s.stored().Notes != "10" {
+		t.Errorf("North has the price %s, want 10", s.stored().Notes)
+	}
+}
+
 func TestS46_AnswerHasNewHiddenValuesThatNoEntryDependsOn(t *testing.T) {
 	s := newPlainSite(t, patron{Level: 1}, web.Config{}, func(w *editTemplate, p patron) {
 		fmt.Fprintf(w, `<input type="hidden" name="name" value="Ada"><input type="hidden" name="level" value="%d">`, p.Level)

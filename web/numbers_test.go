@@ -55,7 +55,7 @@ func TestS17_TypedPointBeforeThreeDigitsIsRefusedIfTheLanguageHasADecimalComma(t
 				tab.set("rate", tc.entry)
 			}
 			if tc.want == refused {
-				tab.submit(422, "mehrdeutig", "Dezimalkomma, etwa 1234,56").submit(422, "mehrdeutig")
+				tab.submit(422, "mehrdeutig", "Tausendertrennzeichen weg").submit(422, "mehrdeutig")
 			} else if tab.submit(303); s.stored().Rate != tc.want || s.stored().Loans[0].Fee != 3.125 {
 				t.Errorf("%+v: stored %+v", tc, s.stored())
 			}
@@ -63,24 +63,36 @@ func TestS17_TypedPointBeforeThreeDigitsIsRefusedIfTheLanguageHasADecimalComma(t
 	}
 }
 
-func TestS17_BrowserDecidesAboutATypedNumberIfTheSiteHasNoLanguage(t *testing.T) {
+func TestS17_BrowserWithADecimalCommaMakesATypedNumberAmbiguous(t *testing.T) {
 	const text, german = `<input @>`, "de-DE,de;q=0.9,en;q=0.8"
 	for _, tc := range []struct {
 		browser, input, entry string
 		want                  float64 // 0 if it is refused
 	}{
 		{german, text, "1.250", 0},
-		{german, text, "1,250", 1.25},
+		{german, text, "1,250", 0},
+		{german, text, "1,2500", 1.25},
+		{german, text, "1250", 1250},
 		{german, `<input type="number" @>`, "1.250", 1.25},
 		{"en-US", text, "1.250", 1.25},
-		{"en-US", text, "1,250", 0},
 	} {
-		s := newPlainSite(t, patron{Name: "Ada"}, web.Config{}, rateIn(tc.input))
-		tab := s.open().set("rate", tc.entry)
-		w := tab.send(tab.address, "application/x-www-form-urlencoded", tab.values.Encode(), "Accept-Language", tc.browser)
-		if got := s.stored().Rate; got != tc.want || strings.Contains(w.Body.String(), "ambiguous") != (tc.want == 0) {
-			t.Errorf("%+v: stored %v, and answered %d %s", tc, got, w.Code, w.Body)
+		for _, config := range []web.Config{{}, speaking("en")} {
+			s := newPlainSite(t, patron{Name: "Ada"}, config, rateIn(tc.input))
+			tab := s.open().set("rate", tc.entry)
+			w := tab.send(tab.address, "application/x-www-form-urlencoded", tab.values.Encode(), "Accept-Language", tc.browser)
+			if got := s.stored().Rate; got != tc.want || strings.Contains(w.Body.String(), "two ways") != (tc.want == 0) {
+				t.Errorf("%+v: stored %v, and answered %d %s", tc, got, w.Code, w.Body)
+			}
 		}
+	}
+}
+
+func TestS17_NumberThatFieldHasWrittenIsAcceptedFromEachBrowser(t *testing.T) {
+	s := newPlainSite(t, patron{Name: "Ada", Rate: 2.125, Loans: []patronLoan{{Fee: 3.125}}}, web.Config{}, rateIn(`<input @>`))
+	tab := s.open().set("name", "Bea")
+	w := tab.send(tab.address, "application/x-www-form-urlencoded", tab.values.Encode(), "Accept-Language", "de")
+	if got := s.stored(); got.Name != "Bea" || got.Rate != 2.125 || got.Loans[0].Fee != 3.125 {
+		t.Errorf("stored %+v, and answered %d", got, w.Code)
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 type Options struct {
 	Location *time.Location           // of times without an offset; nil is UTC
 	Language string                   // the visitor's, as a BCP 47 tag; empty if it is not known
-	Browser  string                   // the first language of the browser, for typed numbers if Language is empty
+	Browser  string                   // the first language of the browser, which can make a typed number ambiguous
 	Ignored  []string                 // names that are no error if the input does not have them
 	Files    map[string][]actors.File // the stored files of the request, by form name
 	Limit    int                      // of the input in bytes; 0 is no limit

@@ -1,7 +1,6 @@
 package form
 
 import (
-	"cmp"
 	"reflect"
 	"strings"
 
@@ -22,15 +21,15 @@ func marksOf(tag reflect.StructTag) marks { return marks(tag.Get("number")) }
 type numberStyle struct {
 	marks    marks
 	language string
-	isTyped  bool // the form says that a person has typed it, see TypedMark
+	isTyped  bool // by a person who may use a decimal comma, see decoder.isTyped
 }
 
 // TypedMark returns the mark with which a form records that its visitor types the numbers of a field, in any row. Without it, the point
 // in 1.234 begins decimals, because an input of the type number sends that in every language. It returns false unless the field is read as
-// a number that can have decimals, and has no tag that says how those are written.
+// a number that can have decimals, and its tag does not demand a point for them.
 func (s *Schema) TypedMark(name string) (Mark, bool) {
 	p, steps, ok := s.find(name)
-	if !ok || p.Nested != nil || p.Row != nil || marksOf(p.Tag) != "" {
+	if !ok || p.Nested != nil || p.Row != nil || marksOf(p.Tag) == pointMarks {
 		return "", false
 	}
 	typ := member.Indirect(p.element())
@@ -43,9 +42,9 @@ func (s *Schema) TypedMark(name string) (Mark, bool) {
 // IsLikeThousands reports whether a text has three decimals that could also be a group of thousands.
 func IsLikeThousands(text string) bool { return likeThousands.MatchString(text) }
 
-// isTyped reports whether the form has the TypedMark of a field.
+// isTyped reports whether the form has the TypedMark of a field, and the language of the page or the browser has a decimal comma.
 func (d *decoder) isTyped(name string) bool {
-	if d.shown == "" || DecimalMark(cmp.Or(d.Language, d.Browser)) != ',' {
+	if d.shown == "" || DecimalMark(d.Language) != ',' && DecimalMark(d.Browser) != ',' {
 		return false
 	}
 	typed, ok := d.schema.TypedMark(name)
@@ -74,7 +73,8 @@ const (
 func (s numberStyle) roleOf(mark byte, whole bool) role {
 	decimal := DecimalMark(s.language)
 	declared := s.marks == pointMarks || s.marks == localMarks && decimal != 0
-	if !declared && s.isTyped && mark == '.' && decimal == ',' { // the visitor may mean thousands, and a template decimals
+	// The visitor may follow the page or their own habit. And without a tag, a template may have written the point.
+	if s.isTyped && (decimal != ',' || !declared && mark == '.') {
 		return unknownRole
 	}
 	if s.marks == pointMarks || !declared && mark == '.' {

@@ -59,7 +59,7 @@ func setWhole(v reflect.Value, text string, style numberStyle) *fault {
 func setFloat(v reflect.Value, text string, style numberStyle) *fault {
 	n, f := parseNumber(text, style, false)
 	if f == ambiguousNumber && style.isTyped {
-		f = ambiguousPoint
+		f = ambiguousTyped
 	}
 	if f != nil {
 		return f.with(style.localize("1234.56"))

@@ -67,9 +67,9 @@ var (
 	ambiguousNumber = invalid(
 		texts.New("“{label}” can be read in two ways. Write it without a separator for thousands and with a point for decimals, such as {example}."),
 		texts.New("This value can be read in two ways. Write it without a separator for thousands and with a point for decimals, such as {example}."))
-	ambiguousPoint = invalid(
-		texts.New("“{label}” can be read in two ways. Write it without a separator for thousands and with a comma for decimals, such as {example}."),
-		texts.New("This value can be read in two ways. Write it without a separator for thousands and with a comma for decimals, such as {example}."))
+	ambiguousTyped = invalid(
+		texts.New("“{label}” can be read in two ways. Leave out the separator for thousands, or add a zero to the decimals."),
+		texts.New("This value can be read in two ways. Leave out the separator for thousands, or add a zero to the decimals."))
 	negative = invalid(
 		texts.New("“{label}” must not be negative."),
 		texts.New("This value must not be negative."))

@@ -22,8 +22,8 @@ const FieldBox = "_ls_box"
 // item with a row, and no offset with a time. A visitor can change the record, and gains nothing that the fields themselves do not allow.
 // static/src/fields/rows.js reads Lists too.
 type Shown struct {
-	// Fields has the fields whose absence from a request means that they are empty, and the file inputs, in the order of the form. The
-	// TypedMark of each field that has one follows.
+	// Fields has the fields whose absence from a request means that they are empty, and the file inputs, in the order of the form. The marks
+	// of hidden values that follow from the entries precede them, and the TypedMark of each field that has one follows.
 	Fields Marks                `json:"fields,omitempty"`
 	Lists  map[string]ShownList `json:"lists,omitempty"` // by form name
 	Times  map[int]Marks        `json:"times,omitempty"` // the TimeMark of each datetime-local, by its offset in seconds

@@ -21,9 +21,6 @@ var (
 // parseField returns the values of a form field as a value of the input's field. The value is not valid if an optional field is empty.
 func (d *decoder) parseField(p place, values []string, isTyped bool) (v reflect.Value, f *fault, err error) {
 	typ, style := p.element(), numberStyle{marksOf(p.Tag), d.Language, isTyped}
-	if isTyped && d.Language == "" {
-		style.language = d.Browser
-	}
 	if p.IsMany {
 		v = reflect.MakeSlice(p.Type, len(values), len(values))
 		for i, text := range values {
