@@ -149,7 +149,7 @@ func TestK5_AcceptanceRemovesRowsThatTheUserHasAdded(t *testing.T) {
 var productsView = views.Component1("added_products", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
 	all := []any{`<div id="lines">`}
 	for i, line := range d.Order.Lines {
-		all = append(all, `<p><input name="lines.`, i, `.item" value="`, line.Item, `"><input name="country" type="hidden" value="box"></p>`)
+		all = append(all, `<p><input name="lines.`, i, `.item" value="`, line.Item, `"><input name="lines.`, i, `.unit" type="hidden" value="box"></p>`)
 	}
 	return fixture.Parts(`<div>`, fixture.Within(views.Form(fixture.SaveOrder, "/order"), append(all, `</div><button id="more" type="button">More</button>`)...), `</div>`)
 })
@@ -160,6 +160,7 @@ func TestK5_RowOfAnotherUserDoesNotReplaceThatOfAScript(t *testing.T) {
 	s.Open(p)
 	p.Eval(addsProducts, nil)
 	p.Click("#more")
+	p.Eval(`lines.firstChild.lastChild.name = "lines.0.unit"`, nil)
 	fixture.Enter(p, "#lines input", "mine")
 	s.Deliver(p, fixture.Order{Title: "abc", Lines: []fixture.OrderLine{{Item: "theirs"}}})
 	fixture.WantJS(t, p, `[...lines.children].map((row) => row.firstChild.value + " " + row.lastChild.value).sort()`, "mine box,theirs box")

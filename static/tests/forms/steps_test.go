@@ -35,7 +35,7 @@ func TestS32_StepsAreCheckedOneByOneAndSubmittedTogether(t *testing.T) {
 		p.Keys("Graz\r")
 		fixture.WantOutcomes(t, p, "refused")
 		fixture.WaitJS(p, stepState, taken)
-		p.Keys("\r")
+		p.Click("#next") // Enter could count as a repeat
 		fixture.WaitJS(p, stepState, "lines city")
 
 		// A refusal without a page leads to the step too.
@@ -71,7 +71,7 @@ func TestS32_ValidationDoesNotBringBackTheErrorOfAPassedStep(t *testing.T) {
 		p.Type("#city", "Graz\r")
 		fixture.WantOutcomes(t, p, "refused")
 		fixture.WaitJS(p, stepState, "what title title: This title is taken.")
-		p.Keys("\r")
+		p.Click("#next")
 		fixture.WaitJS(p, stepState, "lines city")
 		p.Click("#add")
 		fixture.WaitJS(p, stepState, "lines lines.1.item")

@@ -133,13 +133,11 @@ func TestS48_PressIsNoRepeatAfterAPauseOrAnEntry(t *testing.T) {
 		}
 		p.Type("#x", "three\r")
 		p.wantSubmits(t, 1)
-		// The second counts from the last Enter, also if that was ignored.
-		for range 3 {
-			p.pass(600)
-			p.Keys("\r")
-		}
+		// The second counts from the last Enter that was not ignored.
+		p.pass(600)
+		p.Keys("\r")
 		p.wantSubmits(t, 0)
-		p.pass(1000)
+		p.pass(600)
 		p.Keys("\r")
 		p.wantSubmits(t, 1)
 		// Two single clicks are two submits.
