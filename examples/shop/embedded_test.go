@@ -40,7 +40,7 @@ func (s *testShop) proxy(t *testing.T, request func(*http.Request), response fun
 	return srv
 }
 
-// A browser sends no cookies to a shop in a frame of another site. The page still shows public data live. The cart is denied once,
+// A browser sends no cookies to a shop in a frame of another site. The page still shows public data live. The cart is denied,
 // and the page does not reload in a loop.
 func TestR49EmbeddedWithoutCookies(t *testing.T) {
 	shop, b := openShop(t, config{}), chromiumtest.Open(t)
@@ -101,11 +101,10 @@ func checkWithoutCookies(t *testing.T, shop *testShop, p *chromiumtest.Page, rep
 	p.WaitFor(report + `page === "connected" && ` + report + `scopes.includes("denied") && ` + report + `scopes.includes("connected") &&
 		` + report + `scopes.every(s => s === "denied" || s === "connected")`)
 	p.WaitFor(report + `left.includes("Only 1 left")`)
-	denied := p.String(report + `scopes.filter(s => s === "denied").length`)
 	shop.guest(t).add("hanging-planter", "1")
 	p.WaitFor(report + `left.includes("Sold out")`)
-	if denied != "1" || !p.Bool(loadedOnce) {
-		t.Errorf("%s scopes were denied, want 1; the page was loaded once: %v", denied, p.Bool(loadedOnce))
+	if !p.Bool(loadedOnce) {
+		t.Error("the page was loaded again")
 	}
 	p.Quiet()
 }
