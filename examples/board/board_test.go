@@ -187,7 +187,7 @@ func TestOnlyAManagerCreatesBoardsAndDeletesCards(t *testing.T) {
 func TestBoardThatDoesNotExistIs404AndGetsNoCards(t *testing.T) {
 	withApp(t, func(a app) {
 		ada := a.signIn("ada")
-		a.wantStatus(ada.browser, "/boards/none/save", `{"title": "Tiles"}`, http.StatusUnprocessableEntity)
+		a.wantStatus(ada.browser, "/boards/none/save", `{"title": "Tiles"}`, http.StatusNotFound)
 		for _, path := range []string{"/boards/none", "/nothing"} {
 			if status, page := a.request(ada.browser, path, ""); status != http.StatusNotFound || !strings.Contains(page, "Go to the boards") {
 				a.t.Errorf("%s: status %d, want 404 in the layout:\n%s", path, status, page)

@@ -47,6 +47,7 @@ func TestInputThatIsTooLongNamesItsLimit(t *testing.T) {
 		r, err := http.NewRequest(c.method, d.URL(c.path), strings.NewReader(c.body))
 		must(t, err)
 		r.Header.Set("Content-Type", c.kind)
+		r.Header.Set("Referer", d.URL("/tickets/1"))
 		answer, err := ada.Client().Do(r)
 		must(t, err)
 		page, err := io.ReadAll(answer.Body)

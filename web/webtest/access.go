@@ -123,13 +123,18 @@ func (c *client) checkOnce() bool {
 	isOwn := func() bool { return !isKnown || now == userOf(p.doc) }
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	wasGuest := userOf(p.doc) == ""
 	if c.isHidden() && isOwn() || !c.isHidden() && (c.over == "denied" || !isOwn()) {
 		p.mu.Unlock()
 		c.fetchCopy()
 		p.mu.Lock()
 	}
-	if c.over == "denied" && !c.isHidden() && isAdmitted && isOwn() && c.ctx.Err() == nil {
+	switch {
+	case userOf(p.doc) == "" || c.isHidden() || c.ctx.Err() != nil:
+	case c.over == "denied" && isAdmitted && isOwn():
 		c.resume()
+	case wasGuest: // its Objects are still the guest's
+		c.cut(c.conn)
 	}
 	c.checking = c.over == "denied" && (!c.isHidden() || userOf(p.doc) != "")
 	return c.checking
@@ -176,7 +181,9 @@ func (c *client) resume() {
 	c.page.showStatus("connecting")
 	for _, s := range c.scopes {
 		s.stale, s.renewed, s.tries = false, false, 0
-		s.show("connecting")
+		if s.denied == nil {
+			s.show("connecting")
+		}
 		s.ask()
 	}
 	c.settle()
@@ -218,12 +225,24 @@ func (p *Page) hasUnsentIn(root *html.Node) bool {
 // deny ends a scope that a rule has refused, and removes its content unless that has unsent entries.
 func (s *scope) deny() {
 	s.end("denied")
+	if s.denied == nil {
+		s.denied = clone(s.node)
+	}
 	if !showsOnlyPlaceholder(s.node) && !s.client.page.hasUnsentIn(s.node) {
 		removeChildren(s.node)
 		setAttr(s.node, versionAttr, "")
 		setShown(s.node, 0)
 	}
 	s.client.checkAccess()
+}
+
+// admit takes deny back, so that an answer finds its places.
+func (s *scope) admit() {
+	if s.denied != nil && s.node.FirstChild == nil {
+		replace(s.node, s.denied)
+		s.node = s.denied
+	}
+	s.denied = nil
 }
 
 // showsOnlyPlaceholder reports whether a scope is lazy and has never had content.

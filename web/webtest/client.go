@@ -474,7 +474,8 @@ func (c *client) renew(s *scope) {
 	})
 }
 
-// takeFrom replaces the scope by that of a fresh copy of the page which has the most similar targets. A copy in another language has none.
+// takeFrom replaces the scope by that of a fresh copy of the page which has the most similar targets. A copy in another language has none,
+// and one of another build only if the scope has the same ancestors there.
 func (s *scope) takeFrom(from pageCopy) {
 	var fresh *html.Node
 	switch {
@@ -486,11 +487,13 @@ func (s *scope) takeFrom(from pageCopy) {
 		return
 	case from.status == http.StatusOK:
 		doc := parsePage(from.text)
+		isSameBuild := buildOf(doc) == buildOf(s.client.page.doc)
+		fits := func(n *html.Node) bool { return isScope(n) && (isSameBuild || pathOf(n) == pathOf(s.node)) }
 		if own := languageOf(s.client.page.doc); own == "" || own == languageOf(doc) {
-			fresh = mostSimilar(s.node, elements(doc, isScope))
+			fresh = mostSimilar(s.node, elements(doc, fits))
 		}
-		if build := buildOf(doc); fresh == nil && build != buildOf(s.client.page.doc) {
-			s.client.page.outdatedBy = "build " + build
+		if fresh == nil && !isSameBuild {
+			s.client.page.outdatedBy = "build " + buildOf(doc)
 		}
 	}
 	if fresh == nil {
@@ -505,6 +508,14 @@ func (s *scope) takeFrom(from pageCopy) {
 	s.client.page.updates++
 	s.show("connecting")
 	s.ask()
+}
+
+// pathOf returns the names of an element and its ancestors.
+func pathOf(n *html.Node) string {
+	if n == nil {
+		return ""
+	}
+	return pathOf(n.Parent) + " " + n.Data
 }
 
 // mostSimilar returns the scope that has the most targets of another one and the fewest others, or nil if none has any.

@@ -47,6 +47,8 @@ type Page struct {
 
 	outdatedBy  string   // the reason with which the server asked the page to load again, or ""
 	reloadedFor []string // the reasons for which it did
+
+	reloadedHiddenAt time.Time
 }
 
 // Option changes how a page behaves.
@@ -437,6 +439,11 @@ func (p *Page) takeReload() bool {
 	defer p.mu.Unlock()
 	reason := p.outdatedBy
 	p.outdatedBy = ""
+	if reason == withdrawnAttr {
+		isLoop := time.Since(p.reloadedHiddenAt) < time.Minute
+		p.reloadedHiddenAt = time.Now()
+		return !isLoop
+	}
 	if reason == "" || slices.Contains(p.reloadedFor, reason) {
 		return false
 	}

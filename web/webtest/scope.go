@@ -23,6 +23,7 @@ type scope struct {
 	stale      bool       // it waits for a fresh copy of the page
 	renewed    bool       // it came from one, and was not accepted yet
 	tries      int        // since its last answer
+	denied     *html.Node // a copy of what it showed when a rule denied it, until it is answered
 
 	homeless map[string]*wire.Frame // the newest HTML of targets that have no place, by target
 
@@ -50,6 +51,7 @@ func (s *scope) places(target string) []*html.Node {
 
 // answer applies an "ok" frame, whatever the scope shows.
 func (s *scope) answer(f *wire.Frame) {
+	s.admit()
 	instance := ""
 	if f.Instance != nil {
 		instance = *f.Instance

@@ -20,10 +20,10 @@ var role = views.Component1("role", Price, func(int) templ.Component {
 	})
 }).PerViewer()
 
-func TestPerViewerComponentFollowsItsObservablesAndNotItsViewer(t *testing.T) {
-	for name, renderAgain := range map[string]func(*auction){
-		"its observable changes": func(a *auction) { a.bid("ada", 7) },
-		"Revoke":                 func(a *auction) { a.check(demote(a.t.Context(), a.live, a.users, "sam")) },
+func TestPerViewerComponentFollowsItsViewer(t *testing.T) {
+	for name, change := range map[string]func(*auction){
+		"at the next reconnect": func(a *auction) { a.check(a.users.Demote(a.t.Context(), "sam")); time.Sleep(30 * time.Second) },
+		"Revoke":                func(a *auction) { a.check(demote(a.t.Context(), a.live, a.users, "sam")) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -32,14 +32,7 @@ func TestPerViewerComponentFollowsItsObservablesAndNotItsViewer(t *testing.T) {
 				a.serve(inside(views.Object(vase), role))
 				page := a.visitor("sam").Get("/other")
 				page.WaitText("#role", "staff: true")
-				a.check(a.users.Demote(t.Context(), "sam"))
-				time.Sleep(time.Minute) // the policies are asked again, so the context has the stored user
-				a.setTerms(Terms{Seller: "bob"})
-				time.Sleep(time.Second)
-				if got := page.Text("#role"); got != "staff: true" {
-					t.Errorf("after a change of another observable, the page shows %q", got)
-				}
-				renderAgain(a)
+				change(a)
 				page.WaitText("#role", "staff: false")
 			})
 		})

@@ -26,6 +26,23 @@ export const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")
 /** @param {Response} [response] of a probe @returns the browser's user, "" if there is none, or undefined if that is unknown */
 const userIn = (response) => (asksToSignIn(response) ? "" : response?.headers.get("Lockstep-User")?.replace(/^-$/, ""));
 
+/** @param {Record<string, string>} [more] headers */
+function requestCopy(more) {
+	const headers = { Accept: "text/html", "Lockstep-Background": "1", ...more };
+	return fetch(urlNow().href, { headers, cache: "no-store", redirect: "manual" });
+}
+
+/**
+ * Reports whether a user is only a guest of one request. A site can give a new one to each request that lacks its cookies, as
+ * in a frame of another site (R49).
+ * @param {string} user of a copy
+ */
+async function isPassing(user) {
+	if (user === userIn(await probeServer())) return false;
+	const next = userOf(parsePage(await (await requestCopy()).text()));
+	return next !== "" && next !== user;
+}
+
 /**
  * Gets the page's address again. It hides the page if the answer shows that its user has gone, and shows it if they are back.
  * @param {Record<string, string>} [more] headers
@@ -33,8 +50,7 @@ const userIn = (response) => (asksToSignIn(response) ? "" : response?.headers.ge
  */
 export async function fetchCopy(more) {
 	const before = hidden; // the answer to an earlier request must not show the page
-	const headers = { Accept: "text/html", "Lockstep-Background": "1", ...more };
-	const response = await fetch(urlNow().href, { headers, cache: "no-store", redirect: "manual" });
+	const response = await requestCopy(more);
 	const page = response.ok ? parsePage(await response.text()) : undefined;
 	const [isRefused, hasFailed] = [asksToSignIn(response), response.status >= 500 || response.status === 429];
 	const own = userOf(document);
@@ -43,10 +59,9 @@ export async function fetchCopy(more) {
 		if (now && !hidden) noteUser(now);
 	} else if (now === own) {
 		if (before === hidden && !isRefused && !hasFailed) show();
-	} else if (now || (now === "" && !hasFailed)) {
-		// Middleware can take everyone for a guest while its database is down.
-		hide(now ? "other-user" : "signed-out");
-	}
+	} else if (now) {
+		if (!(await isPassing(now).catch(() => false))) hide("other-user");
+	} else if (now === "" && !hasFailed) hide("signed-out"); // while its database is down, middleware can see only guests
 	if (isRefused && (own || wasTurnedAway())) hide("");
 	if (isRefused || hidden) return "denied";
 	if (hasFailed) throw new Error(response.statusText);

@@ -5,6 +5,7 @@ import { announce } from "../page/events.js";
 
 const READING = 10000; // ms for which a reload waits after the answer to a submit
 const NOTICE = 5000; // ms for which a hidden page shows why
+const JUST_LOADED = 60000; // ms, which include the first renewal of the connection
 
 /** Reports whether the page contains entries that a reload would lose. */
 export let hasUnsaved = () => false;
@@ -46,10 +47,10 @@ const isOccupied = () =>
 
 const isAllowed = () => announce(document, "reload", {}, { cancelable: true });
 
-/** Reloads a hidden page when that loses nothing. A page that a reload has brought stays, so there is no loop. */
+/** Reloads a hidden page when that loses nothing. A page that a reload has just brought stays, so there is no loop. */
 export function reloadSoon() {
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-	if (!load || load.type === "reload") return;
+	if (!load || (load.type === "reload" && performance.now() < JUST_LOADED)) return;
 	reloadTimer = setTimeout(() => {
 		if (hasUnsaved() || isOccupied()) reloadSoon();
 		else if (isAllowed()) location.reload();

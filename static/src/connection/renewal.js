@@ -1,6 +1,7 @@
 // A fresh copy of the page, for scopes whose token the server no longer accepts.
 
 import { urlNow } from "../page/address.js";
+import { dom } from "../page/dom.js";
 import { languageOf } from "../page/language.js";
 import { buildOf, fetchCopy } from "./access.js";
 import { reloadOnce } from "./deploy.js";
@@ -32,16 +33,20 @@ async function loadCopy(withLazy) {
 	};
 }
 
+/** @param {Element | null} element @returns {string} the names of it and its ancestors */
+const pathOf = (element) => (element ? `${pathOf(dom(element).parentElement)} ${dom(element).localName}` : "");
+
 /**
  * Returns the first scope of the copy that shows one of these targets and that no other scope has taken. A copy in another language than
- * the page has none. If the copy of another build has none, the deploy has changed the names, and the page reloads.
- * @param {string} asker the name of the scope that needs it
+ * the page has none. If the copy of another build has none with the same ancestors, the deploy has changed the names or what the Object
+ * encloses, and the page reloads.
+ * @param {{s: string, element: Element}} asker the scope that needs it
  * @param {Set<string>} names
  * @param {() => boolean} needsLazy reports whether a new copy must have the content of lazy Objects
  * @returns {Promise<Element | string>} the scope, or the status "denied" or "gone"; rejected if the server could not be reached
  */
-export async function findScope(asker, names, needsLazy) {
-	if (!copy || address !== urlNow().href || askers.has(asker)) {
+export async function findScope({ s, element }, names, needsLazy) {
+	if (!copy || address !== urlNow().href || askers.has(s)) {
 		// a scope asks again if the server has restarted again
 		const mine = loadCopy(needsLazy());
 		const forget = () => {
@@ -52,7 +57,7 @@ export async function findScope(asker, names, needsLazy) {
 		askers = new Set();
 		address = urlNow().href;
 	}
-	askers.add(asker);
+	askers.add(s);
 	const found = await copy;
 	if (!found) return "denied";
 	const { scopes, otherBuild } = found;
@@ -60,7 +65,7 @@ export async function findScope(asker, names, needsLazy) {
 		[scope, ...scope.querySelectorAll("[data-ls]")].some(
 			(part) => names.has(part.getAttribute("data-ls") ?? "") && part.closest("[data-ls-scope]") === scope,
 		);
-	const i = scopes.findIndex(shows);
+	const i = scopes.findIndex((scope) => shows(scope) && (otherBuild === undefined || pathOf(scope) === pathOf(element)));
 	if (i >= 0) return scopes.splice(i, 1)[0];
 	if (otherBuild !== undefined) await reloadOnce(otherBuild);
 	return "gone";

@@ -412,7 +412,7 @@ export class Scope {
 		const tries = this.#tries;
 		// A placeholder would remove the entries. Without entries, the copy does not wait for lazy Objects, which can be slow.
 		const needsLazy = () => lazyTargetsWithEntries(document.documentElement).length > 0;
-		const fresh = await findScope(this.s, this.#names, needsLazy).catch(() => null);
+		const fresh = await findScope(this, this.#names, needsLazy).catch(() => null);
 		await untilFree(this.element);
 		if (this.n !== n || !liveScopes.has(this)) return;
 		if (!fresh) return this.refused({ retry: true });

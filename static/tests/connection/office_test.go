@@ -2,6 +2,7 @@ package connection_test
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -39,6 +40,7 @@ type office struct {
 	isAnonymous bool   // it has no Identify
 	isGuarded   bool   // the middleware refuses guests
 	isReleased  bool   // its pages have the client of the last release
+	isForgetful bool   // each request has a new guest, as without cookies
 	reloadsUser bool   // Subscribe does, as in the starter, and refuses guests and "ann:removed"
 
 	visitor atomic.Value // "NAME" or "NAME:ROLE"
@@ -66,8 +68,14 @@ var otherFields = fixture.Parts(
 	fixture.Within(views.Form(fixture.SaveOrder, "/order"), `<input id="off" name="title" autocomplete="off">`),
 	`<form method="post" action="/own"><textarea id="essay" name="essay"></textarea><input id="pin" name="pin" type="password"></form>`)
 
-// open starts the site, and returns the page of a visitor. The body follows officeDesk in its Object.
+// open starts the site, and returns the connected page of a visitor. The body follows officeDesk in its Object.
 func (s *office) open(t *testing.T, visitor string, body ...any) *chromiumtest.Page {
+	p := s.load(t, visitor, body...)
+	fixture.Connected(p)
+	return p
+}
+
+func (s *office) load(t *testing.T, visitor string, body ...any) *chromiumtest.Page {
 	s.visitor.Store(visitor)
 	s.refused.Store("")
 	cfg := web.Config{Renew: s.renew, Logger: slog.New(slog.DiscardHandler)}
@@ -105,7 +113,6 @@ func (s *office) open(t *testing.T, visitor string, body ...any) *chromiumtest.P
 	t.Cleanup(func() { cancel(); running.Wait(); srv.CloseClientConnections(); srv.Close() })
 	p := fixture.InChromium(t)
 	p.Goto(srv.URL)
-	fixture.Connected(p)
 	return p
 }
 
@@ -126,6 +133,9 @@ func (s *office) middleware(t *testing.T) func(http.Handler) http.Handler {
 	return func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			visitor, refused, path := s.visitor.Load().(string), s.refused.Load().(string), r.URL.Path
+			if s.isForgetful {
+				visitor = rand.Text()
+			}
 			if strings.HasSuffix(path, "/socket") {
 				s.sockets.Add(1)
 			}
@@ -246,6 +256,13 @@ func TestHiddenObjectWithoutIdentifyDoesNotReturnForTheNextUser(t *testing.T) {
 	p.Eval(`window.checks = 0; const original = fetch; window.fetch = (url, init) => (checks += init?.method === "HEAD", original(url, init))`, nil)
 	untilAfterReturn(p, `checks > 2`)
 	fixture.WantJS(t, p, `note.checkVisibility() + ""`, "false")
+}
+
+func TestR49_NewGuestOfEachRequestIsNoOtherUser(t *testing.T) {
+	s := &office{isForgetful: true}
+	p := s.load(t, "")
+	p.WaitFor(`!!document.querySelector("[data-ls-scope][data-ls-status=gone]") || ` + isHidden)
+	fixture.WantJS(t, p, `document.querySelector("h1").checkVisibility() + ""`, "true")
 }
 
 func TestPageContinuesByItselfAfterAShortRefusal(t *testing.T) {

@@ -59,6 +59,24 @@ func TestR42_PageSurvivesSeveralChangesOfTheKey(t *testing.T) {
 	p.Quiet()
 }
 
+func TestR42_PageReloadsIfADeployHasNarrowedAnObject(t *testing.T) {
+	const count = `<b data-ls="a">1</b>`
+	st := fixture.NewStub(t, `<meta name="lockstep-build" content="old">`+fixture.Scope("old", "1", `<nav>`+count+`</nav><h1>old</h1>`))
+	p := st.Visit()
+	p.Eval(`Math.random = () => 0.02; 0`, nil) // shortens the wait before the reload
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		if strings.HasPrefix(h.Token, "old") {
+			return fixture.Stale(h)
+		}
+		return []fixture.Frame{fixture.OK(h)}
+	})
+	st.Set(func(st *fixture.Stub) {
+		st.Body = `<meta name="lockstep-build" content="new"><nav>` + fixture.Scope("new", "1", count) + `</nav><h1>new</h1>`
+	})
+	st.CloseAll(1012, "10")
+	p.WaitText("h1", "new")
+}
+
 // A redirect leads to another page, for example to the sign-in page.
 func TestR42_FreshCopyOfThePageIsNotLoadedThroughARedirect(t *testing.T) {
 	st := fixture.NewStub(t, fixture.Scope("old", "1", `<b data-ls="a">1</b>`))
