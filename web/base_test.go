@@ -39,7 +39,7 @@ func TestS46_AnswerKeepsTheVersionThatItsEntriesWereMadeUnder(t *testing.T) {
 	for name, version := range map[string]func(*editTemplate, patron){
 		"Field": func(w *editTemplate, p patron) { w.field(`<input type="hidden" @>`, "level", p.Level) },
 		"by hand": func(w *editTemplate, p patron) {
-			fmt.Fprintf(w, `<input type="hidden" name="level" value="%d">`, p.Level)
+			_, _ = fmt.Fprintf(w, `<input type="hidden" name="level" value="%d">`, p.Level)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -61,7 +61,7 @@ func TestS46_HiddenValueFollowsItsEntryBackToTheFirstValue(t *testing.T) {
 	s := newPlainSite(t, patron{Name: "North"}, web.Config{}, func(w *editTemplate, p patron) {
 		w.field(`<input @>`, "name", p.Name)
 		building, _ := views.Entered(w.ctx, "name", p.Name)
-		fmt.Fprintf(w, `<input type="hidden" name="notes" value="%d">`, prices[building])
+		_, _ = fmt.Fprintf(w, `<input type="hidden" name="notes" value="%d">`, prices[building])
 	})
 	tab := s.open().set("name", "South").press("rooms").press("rooms")
 	if tab.set("name", "North").press("rooms"); strings.Contains(tab.html, "This form has changed") {
@@ -74,7 +74,7 @@ func TestS46_HiddenValueFollowsItsEntryBackToTheFirstValue(t *testing.T) {
 
 func TestS46_AnswerHasNewHiddenValuesThatNoEntryDependsOn(t *testing.T) {
 	s := newPlainSite(t, patron{Level: 1}, web.Config{}, func(w *editTemplate, p patron) {
-		fmt.Fprintf(w, `<input type="hidden" name="name" value="Ada"><input type="hidden" name="level" value="%d">`, p.Level)
+		_, _ = fmt.Fprintf(w, `<input type="hidden" name="name" value="Ada"><input type="hidden" name="level" value="%d">`, p.Level)
 	})
 	onlyButton := s.open()
 	s.change(func(p *patron) { p.Level = 2 })
@@ -82,15 +82,15 @@ func TestS46_AnswerHasNewHiddenValuesThatNoEntryDependsOn(t *testing.T) {
 
 	s.content = func(w *editTemplate, p patron) {
 		nameAndEmail(w, p)
-		fmt.Fprintf(w, `<input type="hidden" name="notes" value="%s">`, strings.ToUpper(views.Was(w.ctx, "name")))
+		_, _ = fmt.Fprintf(w, `<input type="hidden" name="notes" value="%s">`, strings.ToUpper(views.Was(w.ctx, "name")))
 	}
 	if got := s.open().set("name", "Ben").press("preview").values.Get("notes"); got != "BEN" {
 		t.Errorf("a hidden value that follows from an entry is %q", got)
 	}
 
 	s.content = func(w *editTemplate, p patron) {
-		fmt.Fprintf(w, `<div data-ls-whole><p><input type="hidden" name="level" value="%d"></p></div>`, p.Level)
-		fmt.Fprintf(w, `<input type="hidden" name="notes" value="%d">`, p.Level)
+		_, _ = fmt.Fprintf(w, `<div data-ls-whole><p><input type="hidden" name="level" value="%d"></p></div>`, p.Level)
+		_, _ = fmt.Fprintf(w, `<input type="hidden" name="notes" value="%d">`, p.Level)
 		nameAndEmail(w, p)
 	}
 	ben := s.open().set("name", "Ben")

@@ -117,7 +117,7 @@ func TestOpenNamesMistakesInTypesOfRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer db.Close()
+	defer func() { _ = db.Close() }()
 	chiming := defineBells("bell")
 	actors.Effect[string, string](chiming.Type, "chime")
 	for want, policy := range map[string]actors.Policy{

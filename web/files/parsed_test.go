@@ -72,11 +72,11 @@ func TestS24_RenderLeavesTheFilesOfItsCaller(t *testing.T) {
 	if err := r.ParseMultipartForm(0); err != nil {
 		t.Fatal(err)
 	}
-	defer r.MultipartForm.RemoveAll()
+	defer func() { _ = r.MultipartForm.RemoveAll() }()
 	openApp(t).live.Render(httptest.NewRecorder(), r, http.StatusOK, templ.NopComponent)
 	content, _, err := r.FormFile("papers")
 	if err != nil {
 		t.Fatal(err)
 	}
-	content.Close()
+	_ = content.Close()
 }

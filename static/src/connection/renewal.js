@@ -65,7 +65,8 @@ export async function findScope({ s, element }, names, needsLazy) {
 		[scope, ...scope.querySelectorAll("[data-ls]")].some(
 			(part) => names.has(part.getAttribute("data-ls") ?? "") && part.closest("[data-ls-scope]") === scope,
 		);
-	const i = scopes.findIndex((scope) => shows(scope) && (otherBuild === undefined || pathOf(scope) === pathOf(element)));
+	const isInPlace = (/** @type {Element} */ scope) => otherBuild === undefined || pathOf(scope) === pathOf(element);
+	const i = scopes.findIndex((scope) => shows(scope) && isInPlace(scope));
 	if (i >= 0) return scopes.splice(i, 1)[0];
 	if (otherBuild !== undefined) await reloadOnce(otherBuild);
 	return "gone";
