@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -298,18 +297,15 @@ func TestRefusedFormDoesNotSendAPasswordBack(t *testing.T) {
 	sitetest.Want(t, "a page has a password", strings.Contains(ada.Received(), "typed-secret"), false)
 }
 
-func TestStyleSheetHidesNotesWhenAnotherUserSignsIn(t *testing.T) {
-	sheet, err := assets.ReadFile("assets/app.css")
-	sitetest.Must(t, err)
-	hidden := regexp.MustCompile(`\*/\n([^{/]*data-ls-status[^{]*) \{\s*display: none`).FindSubmatch(sheet)[1]
-
+func TestNoteIsHiddenWhenAnotherUserSignsIn(t *testing.T) {
 	s := openSite(t)
 	s.User("ben")
 	shared := s.User("ada")
 	editor := shared.Get(addNote(shared, "Buy a present for Ben"))
-	sitetest.Want(t, "hidden at first", len(editor.Find(string(hidden))), 0)
+	editor.Wait("main form")
 	trySignIn(shared, "ben@example.com", password)
-	editor.Wait(string(hidden))
+	editor.Wait("html[data-ls-status=denied]")
+	editor.WaitNone("main form")
 }
 
 func (s site) onlyAccount() (account, error) {

@@ -84,7 +84,8 @@ func (w *world) invite(u *worldUser, team *worldTeam, role string) {
 		w.open(u, team)
 		return
 	}
-	w.send(team.owner, team.id.Path("/memberships/withdraw"), w.sendInvitation(u, team, role), http.StatusOK)
+	w.sendInvitation(u, team, role)
+	w.send(team.owner, team.id.Path("/memberships/withdraw"), fmt.Sprintf(`{"email": "%s@example.com"}`, u.name), http.StatusOK)
 	w.send(u, team.id.Path("/invitation/accept"), `{}`, http.StatusNotFound)
 }
 
@@ -95,13 +96,12 @@ func (w *world) join(u *worldUser, team *worldTeam, role string) {
 	w.noteCommit()
 }
 
-func (w *world) sendInvitation(u *worldUser, team *worldTeam, role string) (json string) {
-	json = fmt.Sprintf(`{"email": "%s@example.com", "role": %q}`, u.name, role)
+func (w *world) sendInvitation(u *worldUser, team *worldTeam, role string) {
+	json := fmt.Sprintf(`{"email": "%s@example.com", "role": %q}`, u.name, role)
 	w.Exec(`DELETE FROM attempts`) // real users do not invite one person so often
 	w.send(team.owner, team.id.Path("/memberships"), json, http.StatusOK)
 	w.send(u, team.id.Path("/tickets"), "", http.StatusNotFound)
 	w.searchReceived()
-	return json
 }
 
 // submitDialog sends a form that was opened earlier. Its row belongs to the team of that page, wherever the user has been since.

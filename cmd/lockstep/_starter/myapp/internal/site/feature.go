@@ -17,8 +17,8 @@ import (
 // Feature is all that a part of the product adds to the application. Each field is optional. The list of features is in main.go.
 type Feature struct {
 	Menu   menuItem
-	Types  []actors.AnyType // actor types and live queries that have no rule; a rule registers the others
-	Rules  []actors.Rule    // what has no rule is denied, and the log names the line to add
+	Types  []actors.AnyType // actor types and live queries
+	Rules  []actors.Rule    // each registers its type too; what has no rule is denied, and the log names the line to add
 	Jobs   func(*App) []actors.JobExecutor
 	Routes func(*App, chi.Router) // for signed-in users
 
