@@ -71,15 +71,17 @@ func TestC4_R39_SignOutReachesEveryProcess(t *testing.T) {
 		before := time.Now()
 		post(t, one.url(), "/sign-out", url.Values{"user": {"alice"}, "principal": {"alice"}})
 		post(t, one.url(), "/sign-out", url.Values{"user": {"bob"}, "session": {"session-of-bob"}})
+		updates := map[*webtest.Page]int{}
 		for _, p := range []*webtest.Page{alice, bob} {
 			p.Wait("html[data-ls-status=denied]")
+			updates[p] = p.Updates()
 		}
 		t.Logf("denied after %v", time.Since(before).Round(time.Millisecond))
 		set(t, one.url(), "one", "n", 4711)
 		carol.WaitText("h2", "4711")
 		for _, p := range []*webtest.Page{alice, bob} {
-			if text := p.Text("h2"); text != "1" {
-				t.Errorf("the page of a user who has signed out shows %q", text)
+			if shown, more := len(p.Find("h2")), p.Updates()-updates[p]; shown > 0 || more > 0 {
+				t.Errorf("the page of a user who has signed out shows %d headings, and has got %d more updates", shown, more)
 			}
 		}
 	})
