@@ -187,13 +187,14 @@ func TestS9_SendAgainDoesNotLeaveAPageWithLaterEntries(t *testing.T) {
 	s.wantStored(1, 0)
 }
 
-func TestS4_AnotherUserIsToldOnceAlsoByARendering(t *testing.T) {
+func TestS4_AnotherUserIsToldByARenderingAndCannotSendTheForm(t *testing.T) {
 	s := openLossySite(t, `<input name="text"><button id="more" name="ls:render" value="more">More</button>`)
 	s.mode.Store(anotherUser)
 	s.Click("#more")
 	s.WaitFor(`document.body.innerText.includes("as another user")`)
 	s.Click("#send")
-	s.WaitFor(`ended.join() === "accepted"`)
+	s.WaitFor(`ended.join() === "refused"`)
+	s.wantStored(0, 0)
 }
 
 func TestS4_RenderingThatTheUserHasNotAskedForDoesNotChangeTheUser(t *testing.T) {

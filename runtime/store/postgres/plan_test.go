@@ -210,7 +210,7 @@ func plan(t *testing.T, c *pgx.Conn, text string) (steps []string) {
 	for n := 1; strings.Contains(text, fmt.Sprintf("$%d", n)); n++ {
 		params = n
 	}
-	if regexp.MustCompile(`(?m)^(BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET CONSTRAINTS)`).MatchString(text) {
+	if regexp.MustCompile(`(?m)^(BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET)`).MatchString(text) {
 		return nil
 	}
 	name := fmt.Sprintf("plan_%d", time.Now().UnixNano())
