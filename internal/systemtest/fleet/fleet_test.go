@@ -80,8 +80,8 @@ func TestC4_R39_SignOutReachesEveryProcess(t *testing.T) {
 		set(t, one.url(), "one", "n", 4711)
 		carol.WaitText("h2", "4711")
 		for _, p := range []*webtest.Page{alice, bob} {
-			if shown, more := len(p.Find("h2")), p.Updates()-updates[p]; shown > 0 || more > 0 {
-				t.Errorf("the page of a user who has signed out shows %d headings, and has got %d more updates", shown, more)
+			if text, more := p.Text("body"), p.Updates()-updates[p]; text != "" || more > 0 {
+				t.Errorf("the page of a user who has signed out shows %q, and has got %d more updates", text, more)
 			}
 		}
 	})

@@ -302,10 +302,10 @@ func TestNoteIsHiddenWhenAnotherUserSignsIn(t *testing.T) {
 	s.User("ben")
 	shared := s.User("ada")
 	editor := shared.Get(addNote(shared, "Buy a present for Ben"))
-	editor.Wait("main form")
+	sitetest.Want(t, "shown at first", editor.Text("main") != "", true)
 	trySignIn(shared, "ben@example.com", password)
 	editor.Wait("html[data-ls-status=denied]")
-	editor.WaitNone("main form")
+	sitetest.Want(t, "the text of the page", editor.Text("main"), "")
 }
 
 func (s site) onlyAccount() (account, error) {
