@@ -93,7 +93,7 @@ func TestHtmxPatternsOfTheDocsWork(t *testing.T) {
 		p.Quiet()
 	})
 	t.Run("keep a part", func(t *testing.T) {
-		kept := documented(t, `<div id="details" data-ls-keep></div>`)
+		const kept = `<div id="details" data-ls-keep></div>`
 		st, p := htmxPage(t, `<button hx-get="/part" hx-target="#details">Details</button>`+fixture.Scope("A", "1", `<div data-ls="k"><b>1</b>`+kept+`</div>`), `<p>More</p>`)
 		p.Click("button")
 		p.WaitText("#details", "More")
@@ -121,7 +121,7 @@ func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
 			<form action="/sent/form/%[1]d" method="post" hx-boost="true">%[4]s</form></div>`, item, later, gone, loader)
 	}
 	for _, n := range fixture.HtmxVersions {
-		for _, mode := range []string{"plain", "data-ls-merge"} {
+		for _, mode := range []string{"data-ls-merge=false", "data-ls-merge"} {
 			t.Run(n.Name+"/"+mode, func(t *testing.T) {
 				st := fixture.NewStub(t, "")
 				st.Mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t)))))
