@@ -41,5 +41,5 @@ func (s *Subscription) digest(places []*Place, shown func(i int) *content) strin
 			sum += c.sum
 		}
 	}
-	return strconv.FormatUint(sum, 36)
+	return strconv.FormatUint(sum|1<<63, 36) // always 13 digits, so the length of a frame says nothing about the HTML (C9)
 }
