@@ -479,12 +479,14 @@ func TestE7_FunctionThatLocksARoomSeesItsBookings(t *testing.T) {
 
 func TestE7_TriggerThatLocksARoomSeesItsBookings(t *testing.T) {
 	const lockRow = `PERFORM FROM rooms WHERE id = NEW.room FOR NO KEY UPDATE`
+	const updateRow = `UPDATE rooms SET saves = saves + 1 WHERE id = NEW.room`
 	h := openHotel(t, "postgres")
 	route := h.serve(bookingSaver{})
 	for name, c := range map[string]struct{ when, lock string }{
-		"immediate": {"IMMEDIATE", lockRow},
-		"deferred":  {"DEFERRED", lockRow},
-		"update":    {"IMMEDIATE", `UPDATE rooms SET saves = saves + 1 WHERE id = NEW.room`},
+		"immediate":       {"IMMEDIATE", lockRow},
+		"deferred":        {"DEFERRED", lockRow},
+		"update":          {"IMMEDIATE", updateRow},
+		"deferred update": {"DEFERRED", updateRow},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := h.in(t)
