@@ -2,11 +2,16 @@ package web_test
 
 import (
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 func speaking(language string) web.Config {
@@ -113,6 +118,42 @@ func TestS17_PointBeginsDecimalsIfTheFormDoesNotSayThatItWasTyped(t *testing.T) 
 		s := newPlainSite(t, patron{Name: "Ada"}, speaking("de"), rateIn(`<input type="number" @>`))
 		if s.open().set("_ls_shown", record...).set("rate", "1.250").submit(303); s.stored().Rate != 1.25 {
 			t.Errorf("stored %v with the record %q", s.stored().Rate, record)
+		}
+	}
+}
+
+type quote struct {
+	Rate float64 `json:"rate" number:"local"`
+}
+
+var sendQuote = views.DefineForm[quote]("send_quote")
+
+// The generator writes this tag, and the starter's pages are English.
+func TestS17_LocalNumberIsAmbiguousIfOnlyTheBrowserHasADecimalComma(t *testing.T) {
+	for _, tc := range []struct {
+		language, browser, entry string
+		want                     float64 // 0 if it is refused
+	}{
+		{"en", "de", "1.250", 0},
+		{"en", "de", "1,250", 0},
+		{"en", "en", "1,250", 1250},
+		{"de", "de", "1.250", 1250},
+		{"de", "en", "1,250", 1.25},
+	} {
+		live, err := web.New(runtimetest.Open(t).Runtime, speaking(tc.language))
+		mustWork(t, err)
+		var got float64
+		mux := http.NewServeMux()
+		mux.Handle("GET /", live.Page(web.Show(func() templ.Component { return objectWith(sendQuote.Form("/"), `<input name="rate">`) })))
+		mux.Handle("POST /", web.HandleCommand(live, sendQuote, func(_ http.ResponseWriter, _ *http.Request, in quote) error {
+			got = in.Rate
+			return nil
+		}, web.Answer{Next: "/"}))
+		visitor := webtest.Serve(t, live, mux).Visitor()
+		visitor.Header.Set("Accept-Language", tc.browser)
+		answer := visitor.Load("/").Submit("form", url.Values{"rate": {tc.entry}})
+		if got != tc.want || (answer.Status == http.StatusUnprocessableEntity) != (tc.want == 0) {
+			t.Errorf("%+v: got %v, and status %d", tc, got, answer.Status)
 		}
 	}
 }
