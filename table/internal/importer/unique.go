@@ -8,36 +8,16 @@ import (
 	"database/sql"
 	"fmt"
 	"log/slog"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
+	"github.com/lockstep-go/lockstep/table/internal/uniqueindex"
 )
 
 // rowsPerUniqueQuery limits the parameters of a statement, for which the driver of SQLite needs quadratic time.
 const rowsPerUniqueQuery = 50
-
-// These statements return each unique index of the table $1, with its parts in parentheses and then its condition.
-const (
-	sqliteImportIndexes = `
-		SELECT i.name, coalesce(s.sql, (SELECT '(' || group_concat(format('"%w"', name)) || ')' FROM pragma_index_info(i.name))) AS definition
-		FROM pragma_index_list($1) i LEFT JOIN sqlite_schema s ON s.name = i.name AND s.type = 'index'
-		WHERE i."unique" ORDER BY 1`
-	postgresImportIndexes = `
-		SELECT indexrelid::regclass::text AS name,
-			(SELECT '(' || string_agg(pg_get_indexdef(indexrelid, n, true), ',' ORDER BY n) || ')' FROM generate_series(1, indnkeyatts) n)
-			|| coalesce(' WHERE ' || pg_get_expr(indpred, indrelid), '') AS definition
-		FROM pg_index WHERE indrelid = to_regclass(quote_ident($1)) AND indisunique ORDER BY 1`
-)
-
-var (
-	// indexTokens matches a comment, a text, a quoted name, a word, or any other character.
-	indexTokens    = regexp.MustCompile("(?s)--[^\n]*|/\\*.*?\\*/|'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|`[^`]*`|\\[[^\\]]*\\]|[\\pL\\pN_$]+|.")
-	indexDirection = regexp.MustCompile(`(?i)\s+(?:asc|desc)\s*$`)
-)
 
 // UniqueValue is the entry that one row would have in a unique index.
 type UniqueValue struct {
@@ -51,11 +31,9 @@ type UniqueValue struct {
 
 // importIndex is a unique index. Its parts and its condition are SQL that uses only the columns, and that of the scope.
 type importIndex struct {
-	name      string
-	parts     []string
-	condition string
-	columns   []rows.Column
-	field     string
+	uniqueindex.Index
+	columns []rows.Column
+	field   string
 }
 
 // UniqueValues returns what the rows would add to the table's unique indexes.
@@ -83,7 +61,7 @@ func (im *Importer) UniqueValues(ctx context.Context, db statement.Querier, impo
 			})
 			if err != nil {
 				// The index still refuses a row when it is stored.
-				slog.WarnContext(ctx, "an import cannot check an index", "table", im.shape.Def.Name, "index", index.name, "error", err)
+				slog.WarnContext(ctx, "an import cannot check an index", "table", im.shape.Def.Name, "index", index.Name, "error", err)
 				break
 			}
 		}
@@ -109,15 +87,7 @@ func (r ImportedRow) lacksValue(c rows.Column) bool {
 
 // readIndexes leaves out an index with a column that the database, Insert or the hook fills, such as the id.
 func (im *Importer) readIndexes(ctx context.Context, db statement.Querier) ([]importIndex, error) {
-	type definition struct {
-		Name string `db:"name"`
-		SQL  string `db:"definition"`
-	}
-	dialect, err := sqldialect.Of(ctx, db)
-	if err != nil {
-		return nil, err
-	}
-	definitions, err := rows.ReadAll[definition](ctx, db, dialect.Choose(sqliteImportIndexes, postgresImportIndexes), im.shape.Def.Name)
+	definitions, err := uniqueindex.Read(ctx, db, im.shape.Def.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -127,44 +97,18 @@ func (im *Importer) readIndexes(ctx context.Context, db statement.Querier) ([]im
 	}
 	var indexes []importIndex
 	for _, d := range definitions {
-		if index, ok := im.withColumns(parseImportIndex(d.Name, d.SQL), stored); ok {
+		if index, ok := im.withColumns(importIndex{Index: d}, stored); ok {
 			indexes = append(indexes, index)
 		}
 	}
 	return indexes, nil
 }
 
-// parseImportIndex reads what follows the first parenthesis of a definition.
-func parseImportIndex(name, definition string) importIndex {
-	index := importIndex{name: name, condition: "TRUE"}
-	tokens := indexTokens.FindAllString(definition, -1)
-	tokens = slices.DeleteFunc(tokens, func(token string) bool { return strings.HasPrefix(token, "--") || strings.HasPrefix(token, "/*") })
-	depth, start := 0, 0
-	for i, token := range tokens {
-		if depth == 1 && (token == "," || token == ")") {
-			index.parts = append(index.parts, indexDirection.ReplaceAllString(strings.Join(tokens[start:i], ""), ""))
-			start = i + 1
-		}
-		switch {
-		case token == "(":
-			if depth++; depth == 1 {
-				start = i + 1
-			}
-		case token == ")":
-			depth--
-		case depth == 0 && strings.EqualFold(token, "WHERE"):
-			index.condition = strings.Join(tokens[i+1:], "")
-			return index
-		}
-	}
-	return index
-}
-
 // withColumns adds the columns that an index names, and reports whether a row has the values of all of them. The field is that of the last part.
 func (im *Importer) withColumns(index importIndex, stored []rows.StoredColumn) (importIndex, bool) {
 	written := rows.Keep(im.shape.Written, func(c rows.Column) bool { return !c.IsFile() && !c.HasTagIDs() && c.Field.Tag.Get("form") != "server" })
-	for _, token := range indexTokens.FindAllString(index.condition+" "+strings.Join(index.parts, " "), -1) {
-		isNamed := func(name string) bool { return strings.EqualFold(name, strings.Trim(token, "\"`[]")) }
+	for _, word := range index.Words() {
+		isNamed := func(name string) bool { return strings.EqualFold(name, word) }
 		if !slices.ContainsFunc(stored, func(c rows.StoredColumn) bool { return isNamed(c.Name) }) || isNamed(im.shape.ScopeColumn) {
 			continue
 		}
@@ -194,37 +138,42 @@ func (im *Importer) uniqueQuery(index importIndex, imported []ImportedRow, posit
 	// The first SELECT has no rows. It gives the names and the types of the table's columns to the others.
 	table := statement.Quote(im.shape.Def.Name)
 	selects := []string{"SELECT 0 AS imported_row, " + strings.Join(names, ", ") + " FROM " + table + " WHERE FALSE"}
+	canHaveTwin := false
 	for _, position := range positions {
 		values := slices.Clone(scope)
 		for _, c := range index.columns {
 			values = append(values, c.Argument(imported[position].row))
+			canHaveTwin = canHaveTwin || c.CanHaveTwin(imported[position].row)
 		}
 		selects = append(selects, fmt.Sprintf("SELECT %d, %s", position, strings.Trim(q.BindList(values), "()")))
 	}
-	candidates := strings.Join(selects, " UNION ALL ")
-	var parts, equal, texts []string
-	for i, part := range index.parts {
-		name := fmt.Sprint("imported_part_", i)
-		parts, equal = append(parts, part+" AS "+name), append(equal, "("+part+") = "+name)
-		texts = append(texts, "CAST("+name+" AS text)")
+	id := "coalesce(CAST(" + statement.Quote(im.shape.ID.DB) + " AS text), '')"
+	holder := "(SELECT " + id + " FROM " + index.Holders() + " LIMIT 1)"
+	if index.MissesTwins() && canHaveTwin {
+		holder = "coalesce(" + holder + ", (SELECT " + id + " FROM " + index.Twins() + " LIMIT 1))"
+	}
+	q.Select = "imported_row, " + holder
+	for _, name := range index.PartNames() {
+		q.Select += ", CAST(" + name + " AS text)"
 		q.Where(name + " IS NOT NULL")
 	}
-	q.Select = fmt.Sprintf("imported_row, (SELECT coalesce(CAST(%s AS text), '') FROM %s WHERE (%s) AND %s LIMIT 1), %s",
-		statement.Quote(im.shape.ID.DB), table, index.condition, strings.Join(equal, " AND "), strings.Join(texts, ", "))
-	q.From = fmt.Sprintf("(SELECT imported_row, %s FROM (%s) AS %s WHERE %s) AS imported_parts", strings.Join(parts, ", "), candidates, table, index.condition)
+	q.From = "(" + index.Entries("imported_row", "("+strings.Join(selects, " UNION ALL ")+")") + ") AS imported_parts"
 	return q
 }
 
 func (index importIndex) scan(result *sql.Rows, keyType statement.KeyType) (UniqueValue, error) {
 	v := UniqueValue{Field: index.field, IsKey: len(index.columns) == 1}
 	var holder sql.NullString
-	parts := make([]string, len(index.parts))
+	parts := make([]string, len(index.Parts))
 	targets := []any{&v.Row, &holder}
 	for i := range parts {
 		targets = append(targets, &parts[i])
 	}
 	err := result.Scan(targets...)
 	v.IsTaken, v.Holder = holder.Valid, keyType.IDOf(holder.String)
-	v.Entry = fmt.Sprintf("%s %q", index.name, parts)
+	for i, part := range parts {
+		parts[i] = index.Fold(i, part)
+	}
+	v.Entry = fmt.Sprintf("%s %q %q", index.Name, parts, v.Holder) // twins that are stored already each have their own row
 	return v, err
 }

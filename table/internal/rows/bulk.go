@@ -163,7 +163,8 @@ func (r *Rows) insertTogether(ctx context.Context, tx *sql.Tx, rows []any) (ids 
 	}
 	start := "INSERT INTO " + statement.Quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES "
 	slog.DebugContext(ctx, "write rows", "sql", start+"...")
-	if err := statement.WriteLists(ctx, tx, start, "", values); err != nil {
+	err = r.refuseTwins(ctx, tx, rows, r.written, func() ([]string, error) { return ids, statement.WriteLists(ctx, tx, start, "", values) })
+	if err != nil {
 		return nil, err
 	}
 	for _, f := range r.tags {

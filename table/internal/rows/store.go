@@ -24,12 +24,24 @@ func (r *Rows) insert(ctx context.Context, tx *sql.Tx, id string, row any, more 
 	if r.scopeColumn != "" {
 		more = append(more, cell{r.scopeColumn, r.scope})
 	}
-	if r.IsExisting() {
-		return r.insertExisting(ctx, tx, row, more)
-	}
-	cells, err := r.cellsOf(ctx, tx, row, r.written)
+	err := r.refuseTwins(ctx, tx, []any{row}, r.written, func() (_ []string, err error) {
+		if r.IsExisting() {
+			id, err = r.insertExisting(ctx, tx, row, more)
+		} else {
+			err = r.insertOwn(ctx, tx, id, row, more)
+		}
+		return []string{id}, err
+	})
 	if err != nil {
 		return "", err
+	}
+	return id, nil
+}
+
+func (r *Rows) insertOwn(ctx context.Context, tx *sql.Tx, id string, row any, more []cell) error {
+	cells, err := r.cellsOf(ctx, tx, row, r.written)
+	if err != nil {
+		return err
 	}
 	names, values := []string{"id", "created"}, []any{id, time.Now().UnixMicro()}
 	for _, c := range append(cells, more...) {
@@ -37,10 +49,8 @@ func (r *Rows) insert(ctx context.Context, tx *sql.Tx, id string, row any, more 
 	}
 	var q statement.Query
 	insert := "INSERT INTO " + statement.Quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES " + q.BindList(values)
-	if _, err := statement.Write(ctx, tx, insert, q.Args); err != nil {
-		return "", r.explain(err)
-	}
-	return id, nil
+	_, err = statement.Write(ctx, tx, insert, q.Args)
+	return r.explain(err)
 }
 
 // update stores the columns in which a row differs from the stored one, and more cells.
@@ -61,8 +71,10 @@ func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...
 	for _, c := range append(cells, more...) {
 		assignments = append(assignments, statement.Quote(c.column)+" = "+q.Bind("?", c.value))
 	}
-	_, err = r.assign(ctx, tx, ids, q, strings.Join(assignments, ", "))
-	return err
+	return r.refuseTwins(ctx, tx, []any{row}, changed, func() ([]string, error) {
+		_, err := r.assign(ctx, tx, ids, q, strings.Join(assignments, ", "))
+		return ids, err
+	})
 }
 
 // cellsOf cleans some columns of a row, checks their references, keeps their files, and returns their values. Tags have none.
