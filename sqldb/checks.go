@@ -1,6 +1,7 @@
 package sqldb
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -80,9 +81,14 @@ func dropSQLiteChecks(ctx context.Context, tx *sql.Tx, table, column string) err
 	if !slices.Contains(columns, column) {
 		return errNoColumn
 	}
-	changed := withoutChecks(definition, column, columns)
-	if changed == definition {
-		return nil
+	others := slices.DeleteFunc(columns, func(name string) bool { return name == column })
+	changed, err := withoutChecks(definition, func(expression string) (bool, error) {
+		readsIt, err := readsAny(ctx, tx, table, expression, []string{column})
+		readsOthers, otherErr := readsAny(ctx, tx, table, expression, others)
+		return readsIt && !readsOthers, cmp.Or(err, otherErr)
+	})
+	if err != nil || changed == definition {
+		return err
 	}
 
 	if _, err := tx.ExecContext(ctx, `PRAGMA writable_schema = ON`); err != nil {
@@ -120,15 +126,17 @@ func tokensOf(definition string) []token {
 	return tokens
 }
 
-// withoutChecks returns a valid CREATE TABLE statement without the checks that read only one of its columns.
-func withoutChecks(definition, column string, columns []string) string {
+// withoutChecks returns a valid CREATE TABLE statement without the checks whose expression a function chooses.
+func withoutChecks(definition string, isDropped func(expression string) (bool, error)) (string, error) {
 	tokens := tokensOf(definition)
 	for i, t := range tokens {
 		if t.text != "check" { // a keyword that cannot be a name
 			continue
 		}
 		first, last := i, closingOf(tokens, i+1)
-		if !readsOnly(tokens[first+1:last], column, columns) {
+		if dropped, err := isDropped(definition[tokens[first+1].start:tokens[last].end]); err != nil {
+			return "", err
+		} else if !dropped {
 			continue
 		}
 		if tokens[first-2].text == "constraint" {
@@ -137,9 +145,9 @@ func withoutChecks(definition, column string, columns []string) string {
 		if next := tokens[last+1].text; tokens[first-1].text == "," && (next == "," || next == ")") {
 			first-- // a constraint of the table takes its comma along
 		}
-		return withoutChecks(definition[:tokens[first].start]+definition[tokens[last].end:], column, columns)
+		return withoutChecks(definition[:tokens[first].start]+definition[tokens[last].end:], isDropped)
 	}
-	return definition
+	return definition, nil
 }
 
 // closingOf returns the index of the parenthesis that closes the one at an index.
@@ -156,15 +164,17 @@ func closingOf(tokens []token, opening int) int {
 	}
 }
 
-// readsOnly reports whether an expression names one column, and none of the others.
-func readsOnly(expression []token, column string, columns []string) bool {
-	found := false
-	for _, t := range expression {
-		name := strings.Trim(t.text, "\"`[]")
-		if name != column && slices.Contains(columns, name) {
-			return false
-		}
-		found = found || name == column
+// readsAny reports whether an expression reads one of some columns. Only SQLite knows whether a word such as length is a column, a function
+// or a type. So it gets the expression beside a second table with those columns, which makes each use of one ambiguous.
+func readsAny(ctx context.Context, tx *sql.Tx, table, expression string, columns []string) (bool, error) {
+	quote := func(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
+	second := "SELECT 1"
+	for _, column := range columns {
+		second += ", 1 AS " + quote(column)
 	}
-	return found
+	_, err := tx.ExecContext(ctx, fmt.Sprintf(`SELECT %s FROM %s, (%s) AS %[2]s LIMIT 0`, expression, quote(table), second))
+	if err != nil && strings.Contains(err.Error(), "ambiguous column name") {
+		return true, nil
+	}
+	return false, err
 }

@@ -23,6 +23,8 @@ func TestDropChecksRemovesOnlyThoseOfItsColumnWhileAProgramRuns(t *testing.T) {
 		"role text NOT NULL /* CHECK ( */, " + others + ", -- the role's CHECK (\n CONSTRAINT known CHECK -- )\n (lower(ROLE) IN ('owner', 'paid'))",
 		`role text CONSTRAINT a CHECK (role <> 'guest') NOT NULL, ` + others + `, CHECK (role = 'owner'), UNIQUE (id, role)`,
 		`role text NOT NULL, ` + others,
+		`role text NOT NULL CHECK (length(CAST(role AS text)) = 5 AND role NOT LIKE 'g%'), length int, text text, "like" int, ` + others,
+		`role text NOT NULL CHECK (TABLE_.role = 'owner'), ` + strings.ReplaceAll(others, "paid >", `TABLE_."paid" >`),
 	}
 	for name, database := range map[string]func(*testing.T) string{"SQLite": emptySQLite, "PostgreSQL": emptyPostgres} {
 		t.Run(name, func(t *testing.T) {

@@ -89,7 +89,7 @@ type Selection struct {
 	IDs []string `json:"ids" lockstep:"selection"`
 }
 
-// maxSelected limits a Selection, because each id is a parameter of one statement.
+// maxSelected limits a Selection, so that its write ends in time.
 const maxSelected = 1000
 
 var (

@@ -69,7 +69,7 @@ func TestEmptyScopeReadsAndWritesNothing(t *testing.T) {
 	withShop(t, func(t *testing.T, s shop) {
 		s.addItems()
 		s.exec(`INSERT INTO teams VALUES (''); UPDATE items SET team_id = ''; UPDATE categories SET team_id = ''`)
-		s.wantOutOfReach(s.items.AllIn(""))
+		s.wantOutOfReach(s.items.For(requestOf("", "")))
 		want(t, "list", pageOf(s.database, s.items, "", "").Total, 0)
 		must(t, s.transact(func(tx *sql.Tx) error {
 			_, err := s.items.For(requestOf("", "")).Insert(t.Context(), tx, item{Name: "New"})
@@ -77,6 +77,35 @@ func TestEmptyScopeReadsAndWritesNothing(t *testing.T) {
 			wantRefusal(t, "choice", s.choices["category"].Check(t.Context(), tx, "", "category_id", "tea"), "category_id: "+noChoice)
 			return nil
 		}))
+	})
+}
+
+func TestJobThatPassesNoScopeIsToldTheFix(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		for method, rows := range map[string]table.Rows[item]{"AllIn": s.items.AllIn(""), "ForUser": s.items.ForUser(t.Context(), "")} {
+			advice := method + ` got "" as the team_id, which no row has: call it once for each team_id`
+			wantPart(t, "All", errorOf(rows.Select().All(t.Context(), s)), advice)
+			wantPart(t, "Set", s.transact(func(tx *sql.Tx) error { return errorOf(rows.Set(t.Context(), tx, []string{"r01"}, `stock = 0`)) }), advice)
+		}
+	})
+}
+
+func TestSetAndDeleteTakeMoreIDsThanAStatementHasParameters(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.addItems()
+		s.exec(`UPDATE items SET id = 'a "b" \ ü' WHERE id = 'r03'`)
+		ids := []string{"r01", "r02", "r01", `a "b" \ ü`, "\x00"}
+		for n := range 70_000 {
+			ids = append(ids, fmt.Sprint("missing", n))
+		}
+		must(t, s.transact(func(tx *sql.Tx) error {
+			want(t, "Set of another team", fmt.Sprint(s.items.AllIn("beta").Set(t.Context(), tx, ids, `stock = 0`)), "0 <nil>")
+			want(t, "Set", fmt.Sprint(s.items.AllIn("acme").Set(t.Context(), tx, ids, `stock = stock + ?`, 100)), "3 <nil>")
+			return nil
+		}))
+		want(t, "changed rows", s.count(`items WHERE stock = created + 100`), 3)
+		must(t, deleteRows(s.database, s.items, ids...))
+		want(t, "remaining rows", s.count(`items`), 27)
 	})
 }
 

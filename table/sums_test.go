@@ -40,6 +40,20 @@ func TestStoredSumIsTheOneThatWasShownWhileTyping(t *testing.T) {
 	})
 }
 
+func TestSumOfLargeAmountsIsExact(t *testing.T) {
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
+		for range 60 {
+			thousandths, price := random.Int64N(1000)*10+random.Int64N(2), random.Int64N(1e12>>random.IntN(20))*100+50
+			total, sign := cents((thousandths*price+500)/1000), cents(1-2*random.IntN(2))
+			entered := ticket{Lines: []ticketLine{{Hours: new(float64(thousandths) / 1000), Price: sign * cents(price)}, {Price: 5}}}
+			must(t, h.setLines("leak", entered.Lines...))
+			want(t, "total", readRow(h.database, h.tickets, "leak").Total, sign*total)
+			want(t, "while it is typed", h.tickets.EnteredSum(t.Context(), entered, "total"), (sign * total).Display())
+		}
+	})
+}
+
 func TestSumBeyondItsLimitIsRefusedAtItsLine(t *testing.T) {
 	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
 		large := ticketLine{Hours: new(1e6), Price: 600_000_000}

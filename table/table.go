@@ -95,13 +95,13 @@ func (t *Table[T, S]) For(r *http.Request) Rows[T] {
 // ForUser is For in a job that acts for the user of a context. It asks for that user's role, so call it before the transaction. If that
 // fails, each method of the rows returns the error. If the scope has no Column, pass "".
 func (t *Table[T, S]) ForUser(ctx context.Context, scope S) Rows[T] {
-	return Rows[T]{t.table.ofUser(ctx, string(scope))}
+	return Rows[T]{t.table.ofUser(ctx, string(scope)).NeedingScope("ForUser")}
 }
 
 // AllIn returns all rows of a scope, whoever may see them. It is for a job without a user, and for the function of [Table.OnWrite]. If
-// the scope has no Column, pass "".
+// the scope has no Column, pass "". If it has one, "" makes each method of the rows return an error.
 func (t *Table[T, S]) AllIn(scope S) Rows[T] {
-	return Rows[T]{t.table.In(string(scope))}
+	return Rows[T]{t.table.In(string(scope)).NeedingScope("AllIn")}
 }
 
 // Title returns the name of a row. It is never blank, and has at most about 200 characters.

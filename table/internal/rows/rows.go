@@ -5,6 +5,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
 	"net/http"
 
 	"github.com/lockstep-go/lockstep/internal/texts"
@@ -43,6 +44,18 @@ func (t *Table) In(scope string) *Rows {
 //go:noinline
 func (r *Rows) SeenBy(viewer visibility.Viewer, fault error) *Rows {
 	return &Rows{Table: r.Table, scope: r.scope, user: viewer.User, sight: r.def.Rules.SightOf(viewer), fault: fault}
+}
+
+// NeedingScope makes all methods of new rows fail if these lack their scope. It is for a method to which code passes the scope itself, and
+// may mean all scopes with "".
+//
+//go:noinline
+func (r *Rows) NeedingScope(method string) *Rows {
+	if r.lacksScope() {
+		r.fault = fmt.Errorf(`table %s: %s got "" as the %s, which no row has: call it once for each %[3]s, or read across them with table.ReadAll`,
+			r.def.Name, method, r.scopeColumn)
+	}
+	return r
 }
 
 // Unnarrowed returns all rows of the scope, for the same user.

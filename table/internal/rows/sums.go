@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/table/internal/decimal"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
@@ -21,6 +22,9 @@ const (
 	maxSum = 999_999_999_999_999
 	// sumDecimals is where a product of floats is cut, so that 0.29 × 50 is 14.5, and not a little less.
 	sumDecimals = 6
+	// maxFloatAmount is the amount of a line up to which the error of that product stays behind sumDecimals. Larger ones need decimals,
+	// which are slow on SQLite.
+	maxFloatAmount = 100_000_000
 )
 
 var textSumTooLarge = texts.New("With this, “{field}” would exceed {limit}.")
@@ -94,7 +98,9 @@ func (s sumField) selectSum(t *Table) string {
 	if s.isFloat() {
 		sum = fmt.Sprintf("CAST(round(CAST(coalesce(sum(%s), 0) AS numeric), %d) AS double precision)", product, sumDecimals)
 	} else if s.hasFloatFactor() {
-		sum = fmt.Sprintf("CAST(coalesce(sum(round(round(CAST(%s AS numeric), %d))), 0) AS bigint)", product, sumDecimals)
+		amount := fmt.Sprintf("CASE WHEN abs(%[1]s) < %[2]d THEN round(round(CAST(%[1]s AS numeric), %[3]d)) ELSE %[4]s END",
+			product, maxFloatAmount, sumDecimals, decimal.RoundedProductSQL(factors))
+		sum = "CAST(coalesce(sum(" + amount + "), 0) AS bigint)"
 	}
 	lines := s.lines.table.def
 	condition := "summed." + statement.Quote(lines.ParentColumn) + " = " + t.id.SQL(t.def.Alias)
@@ -118,16 +124,20 @@ func (s sumField) of(row any) (sum reflect.Value, tooLarge int) {
 
 // amountOf returns 0 for a line with an empty factor.
 func (s sumField) amountOf(line any) float64 {
-	amount := 1.0
+	amount, factors := 1.0, make([]float64, 0, len(s.factors))
 	for _, c := range s.factors {
 		factor := reflect.Indirect(c.In(line))
 		if !factor.IsValid() {
 			return 0
 		}
-		amount *= factor.Convert(reflect.TypeFor[float64]()).Float()
+		factors = append(factors, factor.Convert(reflect.TypeFor[float64]()).Float())
+		amount *= factors[len(factors)-1]
 	}
-	if s.isFloat() {
+	switch size := math.Abs(amount); {
+	case s.isFloat():
 		return amount
+	case maxFloatAmount <= size && size <= maxSum:
+		return decimal.RoundedProduct(factors)
 	}
 	return math.Round(withoutNoise(amount))
 }

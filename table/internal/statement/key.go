@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -63,7 +64,10 @@ func (k KeyType) Stored(id string) (any, bool) {
 	return id, IsStorable(id)
 }
 
-// BindIDs is BindList for the keys that belong to ids.
+// maxBoundKeys limits the parameters of a list. Both databases have a limit for a statement, and the driver of SQLite needs quadratic time.
+const maxBoundKeys = 128
+
+// BindIDs is BindList for the keys that belong to any number of ids.
 func (q *Query) BindIDs(k KeyType, ids ...string) string {
 	var keys []any
 	for _, id := range ids {
@@ -71,11 +75,35 @@ func (q *Query) BindIDs(k KeyType, ids ...string) string {
 			keys = append(keys, key)
 		}
 	}
+	if len(keys) > maxBoundKeys {
+		return q.bindManyKeys(k, keys)
+	}
 	if k != IntegerKey || len(keys) == 0 {
 		return q.BindList(keys)
 	}
 	// Without the CAST, PostgreSQL would refuse a number that is too large for the column.
 	return q.Bind("(CAST(? AS bigint)"+strings.Repeat(", CAST(? AS bigint)", len(keys)-1)+")", keys...)
+}
+
+// bindManyKeys needs at most one parameter. Stored has checked each character of a number and of a UUID, so these can stand in the SQL.
+// Texts become the names in a JSON object, which both databases read with the same function.
+func (q *Query) bindManyKeys(k KeyType, keys []any) string {
+	texts := make([]string, len(keys))
+	for i, key := range keys {
+		texts[i] = fmt.Sprint(key)
+	}
+	switch k {
+	case IntegerKey:
+		return "(" + strings.Join(texts, ", ") + ")"
+	case UUIDKey:
+		return "('" + strings.Join(texts, "', '") + "')"
+	}
+	names := make(map[string]int, len(texts))
+	for _, text := range texts {
+		names[text] = 0
+	}
+	object, _ := json.Marshal(names) // cannot fail
+	return q.Bind("(SELECT key FROM json_each(?))", string(object))
 }
 
 // WhereKey keeps the rows that have one of the ids, which a visitor may have sent.

@@ -2,6 +2,7 @@
 package tidy
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -20,7 +21,7 @@ func Words(text string) string {
 	words := strings.FieldsFunc(strings.Map(dropStray, text), func(r rune) bool {
 		return unicode.IsSpace(r) && r != '\u3000' // Japanese names have this wide space on purpose
 	})
-	return norm.NFC.String(TrimEnd(strings.TrimLeftFunc(strings.Join(words, " "), isInvisible)))
+	return compose(TrimEnd(strings.TrimLeftFunc(strings.Join(words, " "), isInvisible)))
 }
 
 func isCleanASCII(text string) bool {
@@ -32,8 +33,19 @@ func isCleanASCII(text string) bool {
 func Paragraphs(text string) string {
 	text = TrimEnd(strings.Map(dropStray, lineBreaks.Replace(text)))
 	blank := strings.TrimSuffix(text, strings.TrimLeftFunc(text, isInvisible))
-	return norm.NFC.String(text[strings.LastIndex(blank, "\n")+1:])
+	return compose(text[strings.LastIndex(blank, "\n")+1:])
 }
+
+// compose returns the form NFC, except that each ideograph stays. NFC would replace about a thousand of them by others that look different,
+// such as U+FA19, which Japanese names have on purpose.
+func compose(text string) string {
+	if norm.NFC.IsNormalString(text) {
+		return text
+	}
+	return withoutIdeographs.ReplaceAllStringFunc(text, norm.NFC.String)
+}
+
+var withoutIdeographs = regexp.MustCompile(`\P{Han}+`)
 
 // TrimEnd removes the invisible characters after a text, except those that choose the picture of its last emoji, as in ❤️ and some flags.
 func TrimEnd(text string) string {
