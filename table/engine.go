@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
+	"github.com/lockstep-go/lockstep/table/internal/export"
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
 	"github.com/lockstep-go/lockstep/table/internal/purge"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
@@ -36,7 +37,8 @@ type Config struct {
 
 	// Imports has the imports of all lists. If there are any, the three functions below are required.
 	Imports []Import
-	// UserID returns the id of the signed-in user, or "". Only the user who has uploaded a file sees its import.
+	// UserID returns the id of the signed-in user, or "". Only the user who has uploaded a file sees its import, and the exports of one
+	// user run one after another.
 	UserID func(context.Context) string
 	// AsUser returns the context in which a job asks the rule of an import and stores its rows. It should have what a request of that
 	// user would have now. If the user no longer exists, the error is actors.ErrUnauthorized.
@@ -50,6 +52,7 @@ type Config struct {
 type Engine struct {
 	cfg     Config
 	host    *host
+	exports *export.Queue
 	imports *csvimport.Engine
 	files   *storedfile.Cleaner
 	purges  *purge.Engine
@@ -73,6 +76,7 @@ func NewEngine(ctx context.Context, cfg Config) (*Engine, error) {
 	return &Engine{
 		cfg:     cfg,
 		host:    h,
+		exports: export.NewQueue(cfg.DB),
 		imports: csvimport.New(cfg.DB, dialect, h),
 		files:   storedfile.NewCleaner(cfg.DB, cfg.Files, h),
 		purges:  purge.New(cfg.DB, locale, h),

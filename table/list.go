@@ -125,7 +125,7 @@ func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) ac
 }
 
 // Export returns a handler that sends all pages of the list as a CSV file, with the name of the list. It asks the rule of [List.Readers]
-// about the filter of the request.
+// about the filter of the request. The download begins when the file is complete. One of more than 1 MiB waits in [os.TempDir].
 //
 //go:noinline
 func (l *List[F, T, S]) Export(live *web.Live, e *Engine, filterOf func(*http.Request) F) http.HandlerFunc {

@@ -2,6 +2,7 @@ package table_test
 
 import (
 	"context"
+	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -45,7 +46,8 @@ type site struct {
 	rt     *runtime.Runtime
 	live   *web.Live
 	engine *table.Engine
-	folder string // of the file store
+	pool   *sql.DB // of the engine
+	folder string  // of the file store
 }
 
 // program is what a site is made of. A test can change it before the site opens.
@@ -125,6 +127,7 @@ func (s *site) open(p *program) {
 	db, err := sqldb.Open(ctx, s.address)
 	must(t, err)
 	t.Cleanup(func() { must(t, db.Close()) })
+	s.pool = db.DB
 
 	cfg := table.Config{DB: db.DB, Files: files.Dir(p.folder), Locale: s.locale, UserID: userOf, AsUser: p.asUser, Frame: frame}
 	for _, imp := range p.imports {
