@@ -8,6 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+
 	"github.com/lockstep-go/lockstep/table"
 )
 
@@ -47,6 +50,17 @@ func TestTextStaysTextInTheExport(t *testing.T) {
 			want(t, name, strings.Join(lines[1], "|"), cell+"|-1234.05|30|draft|Note 30|2026-01-30 09:05:00|Tea")
 		}
 	})
+}
+
+func TestPhoneNumberSurvivesAnExportThatIsSavedAsWindows1252(t *testing.T) {
+	s := withSamples(t)
+	const text = "Office (Berlin), +49 30 1234"
+	must(t, insertRow(s.database, s.categories, category{Name: text}))
+	saved, err := encoding.ReplaceUnsupported(charmap.Windows1252.NewEncoder()).String(strings.TrimPrefix(exportOf(s.database, s.categories), bom))
+	must(t, err)
+	s.exec(`DELETE FROM categories`)
+	s.runImport(s.confirmedCSV(s.ada, acme+"/categories", strings.ReplaceAll(saved, "\x1A", "?"))) // Excel's replacement
+	want(t, "stored text", s.text(`SELECT name FROM categories`), text)
 }
 
 // A spreadsheet that expects another separator ignores the quotation marks of a cell, and begins a new one after each such separator.

@@ -16,17 +16,7 @@ var (
 	formula = regexp.MustCompile(`^[\s\p{Z}\x00]*(?:[-+=@'−－＋＝＠]|#N/A|#[A-Z/0]+[!?])`)
 	// harmless matches a number with a sign, and the formula ="007", with which some programs keep a spreadsheet from converting a text.
 	harmless = regexp.MustCompile(`^(?:[-+][\d.,'’ \p{Sc}]*|="[^"]*")$`)
-	// innerFormula matches where a formula would begin within a text, if a spreadsheet expects another separator than the file has.
-	// It then ignores the quotation marks around the text, and also ends the row at a line break.
-	innerFormula = regexp.MustCompile(innerCell + `([=＝])`)
-	// innerSign matches where only Excel would begin one. Lists, phone numbers and addresses have such signs, so they count only in a text
-	// that matches mayCall: it could call a function or a program, or lead the formula on into the next cell.
-	innerSign = regexp.MustCompile(innerCell + `([-+@−－＋＠])`)
-	mayCall   = regexp.MustCompile(`[(（|!"]|[-+*/&^<>=@][\s\p{Z}]*$`)
 )
-
-// innerCell matches a separator, and what a spreadsheet skips after it.
-const innerCell = `([,;|\t\r\n][\s\p{Z}\x00"]*)`
 
 // Dialect is how the spreadsheets of a language read a file. It is safe for concurrent use.
 type Dialect struct {
@@ -95,11 +85,7 @@ func AppendCells(file []byte, separator rune, cells []string) []byte {
 
 // quoted also quotes the separators of other dialects, which package csv does not. Spreadsheets would split a cell there.
 func quoted(text string, separator rune) string {
-	// An import drops each U+FEFF, which is invisible. It could not tell an added apostrophe from one that the user has typed.
-	text = innerFormula.ReplaceAllString(text, "${1}\uFEFF${2}")
-	if mayCall.MatchString(text) {
-		text = innerSign.ReplaceAllString(text, "${1}\uFEFF${2}")
-	}
+	text = guardInnerFormulas(text)
 	if strings.ContainsAny(text, ",;\t\r\n\"") || strings.ContainsRune(text, separator) {
 		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
 	}
