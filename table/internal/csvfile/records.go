@@ -14,11 +14,16 @@ import (
 // maxRowBytes keeps a quotation mark that is never closed from reading the rest of the file into memory.
 const maxRowBytes = 1 << 20
 
+// maxRows limits the rows of a file with the empty ones, so that millions of those are refused at once. A spreadsheet has 1,048,576, and
+// can save all of them.
+const maxRows = 1_100_000
+
 // splitter divides a text into rows and cells.
 type splitter struct {
 	text      *bufio.Reader
 	separator string
-	isPadded  bool // spaces after a separator are no part of the cell
+	blanks    string // a line of only these characters has no cells
+	isPadded  bool   // spaces after a separator are no part of the cell
 
 	unread []string // lines that come before those of text
 	taken  []string // the lines of the current row
@@ -27,11 +32,11 @@ type splitter struct {
 }
 
 // records returns all rows of a text, also the empty ones. A row with a stray quotation mark comes with a *Refusal, and has its first line
-// as one cell. The next row then begins with the next line.
+// as one cell. The next row then begins with the next line. A *Refusal also ends a text with too many rows.
 func records(text io.Reader, separator rune, isPadded bool) iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
-		s := &splitter{text: bufio.NewReader(text), separator: string(separator), isPadded: isPadded}
-		for number := 1; ; number++ {
+		s := &splitter{text: bufio.NewReader(text), separator: string(separator), blanks: " \t" + string(separator), isPadded: isPadded}
+		for number := 1; number <= maxRows; number++ {
 			s.line += len(s.taken)
 			s.taken, s.bytes = s.taken[:0], 0
 			cells, err := s.row()
@@ -43,6 +48,7 @@ func records(text io.Reader, separator rune, isPadded bool) iter.Seq2[Row, error
 				return
 			}
 		}
+		yield(Row{Number: maxRows + 1}, Refuse(textTooManyLines))
 	}
 }
 
@@ -69,7 +75,7 @@ func (s *splitter) nextLine() (line string, err error) {
 
 func (s *splitter) row() (cells []string, err error) {
 	rest, err := s.nextLine()
-	for hasMore := err == nil; hasMore; {
+	for hasMore := err == nil && strings.TrimLeft(rest, s.blanks) != ""; hasMore; {
 		var cell string
 		if inside, isQuoted := strings.CutPrefix(strings.TrimLeft(rest, " "), `"`); isQuoted && !s.beginsWithQuotation(inside) {
 			if cell, rest, err = s.quoted(inside); err != nil {

@@ -15,6 +15,7 @@ var (
 	textEmpty          = texts.New("This file is empty.")
 	textLongRow        = texts.New("A row of this file has more than 1 MB. A quotation mark may not be closed.")
 	textTooManyColumns = texts.New("This file has more than {limit} columns. Delete those that you do not need.")
+	textTooManyLines   = texts.New("This file has more lines than a spreadsheet can hold. Delete the empty ones, or divide it.")
 	textTooManyTotals  = texts.New("This file has {limit} or more lines that look like totals. Remove them, or divide it.")
 	textOpenQuote      = texts.New("Line {line} has a cell that begins with a quotation mark and does not end with one. " +
 		"Correct that cell, or save the file again with a spreadsheet.")

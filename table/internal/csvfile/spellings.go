@@ -98,6 +98,7 @@ func findExcerpts(content io.Reader) (notUTF8, inUTF8 []excerpt, err error) {
 	var seenNotUTF8, seenInUTF8 [256]bool
 	lines := bufio.NewScanner(transform.NewReader(content, &lineEnds{}))
 	lines.Buffer(nil, 4*maxRowBytes) // UTF-32 has four bytes for a letter
+	lines.Split(scanSpecialLines)
 	for lines.Scan() {
 		line, found, seen := lines.Bytes(), &inUTF8, &seenInUTF8
 		if bytes.IndexByte(line, 0) >= 0 || bytes.ContainsRune(line, utf8.RuneError) {
@@ -113,6 +114,17 @@ func findExcerpts(content io.Reader) (notUTF8, inUTF8 []excerpt, err error) {
 		return nil, nil, Refuse(textLongRow)
 	}
 	return notUTF8, inUTF8, lines.Err()
+}
+
+// scanSpecialLines is bufio.ScanLines, but skips the lines before the next special byte in one step.
+func scanSpecialLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
+	plain := data
+	if at := slices.IndexFunc(data, isSpecial); at >= 0 {
+		plain = data[:at]
+	}
+	skipped := bytes.LastIndexByte(plain, '\n') + 1
+	advance, line, err = bufio.ScanLines(data[skipped:], atEOF)
+	return skipped + advance, line, err
 }
 
 // tellApart chooses among excerpts until no further one makes two answers differ that look alike. "Kovács" is the same in Windows-1252 and

@@ -135,6 +135,8 @@ var germanOfPages = map[string]string{
 	"Import another file": "Weitere Datei importieren",
 	"Cancel the import":   "Import abbrechen",
 	"See the errors":      "Fehler ansehen",
+	"This file has more lines than a spreadsheet can hold. Delete the empty ones, or divide it.": "" +
+		"Diese Datei hat mehr Zeilen, als eine Tabellenkalkulation fasst. Löschen Sie die leeren, oder teilen Sie die Datei auf.",
 	"This file has {limit} or more lines that look like totals. Remove them, or divide it.": "" +
 		"Diese Datei hat {limit} oder mehr Zeilen, die wie Summen aussehen. Entfernen Sie sie, oder teilen Sie die Datei auf.",
 	"Undo the import of “{name}”?":                           "Den Import von „{name}“ rückgängig machen?",
