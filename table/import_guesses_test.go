@@ -105,11 +105,27 @@ func TestLinesBetweenTheRecordsCanBeLeftOut(t *testing.T) {
 
 func TestWholeRowInOneCellIsNoRecord(t *testing.T) {
 	s := withSamples(t)
-	for _, padding := range []string{"", ",,"} {
-		file := "A,Town,B\nTea,Rome,1\n" + `"Mill,""flour, bran"",2"` + padding + "\nJam,Bern,5"
-		s.wantQuestion(file, "Tea,1\nJam,5", "omit=3")
-		wantPart(t, "as a record", s.importedSamples(file, "omit=-"), "3,,,This row has far fewer cells")
-	}
+	const above, below = "A,Town,B\nTea,Rome,1\n" + `"Mill,""flour, bran"",2"`, "\nJam,Bern,5"
+	const refusal = "3,,,\"This row has fewer cells"
+	wantPart(t, "alone", s.importedSamples(above+below, "short=leave"), refusal)
+	s.wantQuestion(above+",,"+below, "Tea,1\nJam,5", "omit=3")
+	wantPart(t, "before empty cells", s.importedSamples(above+",,"+below, "omit=-", "short=leave"), refusal)
+}
+
+func TestRowsThatAreShorterThanTheHeadAreOneQuestion(t *testing.T) {
+	s := withSamples(t)
+	const full = "Jam,Bern,x,y,z\nOil,Oslo,x,y,z\n"
+	const file = "A,Town,Street,Phone,Fax\n" + full + "Tea,Rome,Via\nAppia,y,z\nWax,Graz,x,y,first\nsecond\n" + full
+	page := s.finishImport(s.ada, attachCSV(s.ada.Load(acme+"/samples/import"), file))
+	want(t, "questions", len(page.Find("#import fieldset")), 1)
+	wantPart(t, "question", page.Text("#import legend"), "3 rows have fewer cells than the head.")
+	want(t, "lines", joined(page.Find("#import .lines b"), webtest.Element.Text), "4|5|7")
+
+	errors := s.importedSamples(file, "short=leave")
+	want(t, "errors in "+errors, strings.Count(errors, "This row has fewer cells than the head."), 3)
+	s.wantQuestion("A,Town,Street,Phone,Fax\nTea,Rome,Via\nAppia,y,z\n"+full, "Tea\nAppia\nJam\nOil", "short=keep")
+	s.wantQuestion("A,Town,Street\nTea,Rome\nJam,Bern", "Tea\nJam", "short=keep")
+	s.wantSamples("A,Town,Street\nTea,,\nJam,\"Bern\nWest\",", "Tea\nJam")
 }
 
 func TestHeadIsAskedUnlessTheFileProvesIt(t *testing.T) {
@@ -123,7 +139,7 @@ func TestHeadIsAskedUnlessTheFileProvesIt(t *testing.T) {
 	s.wantSamples("Prices\nValid from,2027-01-01\nA,Town,B,Phone,Fax\nTea,Rome,1,2,3", "Tea,1")
 	s.wantSamples("A\nTea", "A\nTea", "head=none")
 	s.wantSamples("A;\nTea;1", `"Tea;1"`, "separator=none")
-	s.wantSamples("A,Town,Phone,Fax\nTea,Rome,1,2\nJam,Bern\nOil,Oslo,,", "Tea\nJam\nOil", "short=keep", "last?=4", "omit?=-")
+	s.wantSamples("A,Town,Phone,Fax\nTea,Rome,1,2\nJam,Bern\nOil,Oslo,,", "Tea\nJam\nOil", "short=keep", "last?=4")
 }
 
 func TestEachColumnIsAskedOnceWhatItsCellsDoNotProve(t *testing.T) {

@@ -144,7 +144,7 @@ func TestUntidyFileIsReadAsMeantOrRefused(t *testing.T) {
 			"A,B\n\"Big\" box,1\n5\" disk,3":                "\n\"\"\"Big\"\" box\",1,,,,,,\r\n\"5\"\" disk\",3,",
 			"\"Shop\nA,B\nTea,1":                            "H\r\nTea,1,",
 			"sep=;\nA;B\nTea, green;1":                      "H\r\n\"Tea, green\",1,",
-			"A,B\nTea,1\n\"Mill,2\"\nJam,5":                 "3,,,This row has far fewer cells",
+			"A,B\nTea,1\n\"Mill,2\"\nJam,5":                 "This row has fewer cells than the head.",
 			"A,B,D\nTea,1.9999999999999998,$-\nJam,7,$ -  ": "\nTea,2,,0.00,,,,\r\nJam,7,,0.00,",
 			"Nr,A\n1,Tea\n2,Jam\n3,Oil":                     "\nOil,",
 		} {

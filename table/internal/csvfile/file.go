@@ -128,7 +128,7 @@ func (f *File) Rows() iter.Seq2[Row, error] {
 
 // survey counts the rows and their cells, and looks for those that may be no records.
 func (f *File) survey() error {
-	var odd oddFinder
+	odd := oddFinder{headCells: len(f.Head)}
 	rowsByWidth := map[int]int{}
 	for row, err := range f.Rows() {
 		if err != nil {

@@ -32,6 +32,8 @@ type look struct {
 
 // oddFinder gets the rows of a file in their order.
 type oddFinder struct {
+	headCells int // the caller asks about the rows with fewer cells, so those are no singles
+
 	first Row
 	last  []Row // are not counted yet
 
@@ -88,7 +90,7 @@ func (f *oddFinder) count(row Row, isRecord bool) {
 	}
 	if cells := filled(row.Cells); cells > 1 && !slices.ContainsFunc(row.Cells, hasWord) {
 		f.rules = appendLimited(f.rules, row.Number)
-	} else if cells == 1 {
+	} else if cells == 1 && len(row.Cells) >= f.headCells {
 		f.singles = appendLimited(f.singles, row.Number)
 	} else if cells >= leastFullCells {
 		f.full++

@@ -45,9 +45,9 @@ type reader struct {
 	fields []importer.Field
 	months []string // of the locale
 
-	styles     map[string]style // by the name of each field that has a column
-	keyField   string           // by which stored rows are updated, or ""
-	takesShort bool
+	styles       map[string]style // by the name of each field that has a column
+	keyField     string           // by which stored rows are updated, or ""
+	refusesShort bool
 }
 
 // style is how the cells of one column are read.
@@ -71,7 +71,7 @@ func newReader(imp Import, into *importer.Importer) reader {
 	if field, updates := strings.CutPrefix(r.storedControl().Value, updateBy); updates {
 		r.keyField = field
 	}
-	r.takesShort = r.shortControl().Value == answerKeep
+	r.refusesShort = r.shortControl().Value == answerLeave
 	return r
 }
 

@@ -211,8 +211,9 @@ func (r reader) shortControl() Control {
 	}
 	return r.answered(Control{
 		Name: controlShort, Label: r.say(textShortRows), Value: answerLeave,
+		Question: r.into.Locale.SayCount(textAskShort, r.imp.ShortRows), Lines: r.imp.ShortLines,
 		Options: []Option{{Value: answerLeave, Label: r.say(textSkipShort)}, {Value: answerKeep, Label: r.say(textKeepShort)}},
-	}, false)
+	}, true)
 }
 
 func (r reader) storedControl() Control {

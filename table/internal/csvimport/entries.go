@@ -111,7 +111,7 @@ func (r reader) refusalOfRow(row csvfile.Row) string {
 	switch imp := r.imp; {
 	case len(row.Cells) > len(imp.Columns):
 		return textTooWide
-	case imp.isShort(row) && !r.takesShort:
+	case r.refusesShort && imp.isShort(row):
 		return textTooShort
 	case imp.repeatsHead(row):
 		return textRepeatsHead
@@ -121,11 +121,11 @@ func (r reader) refusalOfRow(row csvfile.Row) string {
 	return ""
 }
 
-// isShort reports whether a row has far fewer cells than most, or is a whole row in quotation marks.
+// isShort reports whether a row has fewer cells than the head, or is a whole row in quotation marks.
 func (l Layout) isShort(row csvfile.Row) bool {
 	isQuotedRow := len(l.Columns) > 1 && len(csvfile.WithoutBlankEnd(row.Cells, 1)) == 1 && !l.IsExport &&
 		strings.Count(row.Cells[0], string(l.Format.Separator)) >= len(l.Columns)-1 && (len(row.Cells) == 1 || len(l.Columns) > 2)
-	return 2*len(row.Cells) <= min(l.Survey.UsualCells, len(l.Columns)) || isQuotedRow
+	return len(row.Cells) < len(l.Columns) || isQuotedRow
 }
 
 // resolve returns the id of the stored row with a label, or else why there is none. For another row of the file, it adds a link.

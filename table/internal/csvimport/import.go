@@ -104,6 +104,8 @@ type Layout struct {
 	ShortRows int            `json:"short_rows"`
 	IsExport  bool           `json:"is_export"`         // the file begins as the list's export does
 	Refusal   string         `json:"refusal,omitempty"` // says why the file has no rows with the user's answers
+
+	ShortLines []csvfile.Line `json:"short_lines,omitempty"` // the first of the ShortRows
 }
 
 // Target is what the table and the user's rights allowed at the last check.

@@ -51,9 +51,11 @@ var (
 	textAskOmit       = locale.NewPlural("This line looks like a total or a heading. Is it a record?", "{count} lines look like totals or headings. Are they records?")
 	textLeaveOdd      = texts.New("No, do not import")
 	textKeepOdd       = texts.New("Yes, import")
-	textShortRows     = texts.New("Rows with far fewer cells")
+	textShortRows     = texts.New("Rows with fewer cells")
 	textSkipShort     = texts.New("List them as errors")
 	textKeepShort     = texts.New("Take the missing cells as empty")
+	textAskShort      = locale.NewPlural("This row has fewer cells than the head. A line break may have divided a record. How should it be read?",
+		"{count} rows have fewer cells than the head. Line breaks may have divided records. How should they be read?")
 
 	textStoredRows      = texts.New("Rows that the list already has")
 	textSkipEqual       = texts.New("Skip equal rows")
@@ -120,7 +122,7 @@ var (
 	textOneOf         = texts.New("Enter one of these: {values}.")
 	textTooWide       = texts.New("This row has more cells than the head. A cell that contains the separator needs quotation marks around it.")
 	textRepeatsHead   = texts.New("This row repeats the head.")
-	textTooShort      = texts.New("This row has far fewer cells than the others. Quotation marks around the whole row may have joined them.")
+	textTooShort      = texts.New("This row has fewer cells than the head. A line break may have divided it, or quotation marks may have joined its cells.")
 	textFooter        = texts.New("This row looks like a total or a footer. If it is a record, add it in the list.")
 	textLostCharacter = texts.New("A character of this cell is lost. Choose another encoding, or type the cell again.")
 	textRowsHaveIt    = texts.New("{count} rows have it.")

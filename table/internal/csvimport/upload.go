@@ -172,7 +172,9 @@ func (e *Engine) copyRecords(ctx context.Context, d *csvfile.Dialect, imp *Impor
 			row.Cells = csvfile.WithoutBlankEnd(row.Cells, len(imp.Columns))
 		}
 		if imp.isShort(row) {
-			imp.ShortRows++
+			if imp.ShortRows++; imp.ShortRows <= maxOddLines {
+				imp.ShortLines = append(imp.ShortLines, csvfile.LineOf(row))
+			}
 		}
 		if len(row.Cells) <= len(imp.Columns) && !imp.repeatsHead(row) {
 			for i, cell := range row.Cells {

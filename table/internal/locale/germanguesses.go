@@ -58,7 +58,11 @@ var germanOfFileGuesses = map[string]string{
 	"The end of the file looks like a total or a footer. Where does the table end?": "" +
 		"Das Ende der Datei sieht wie eine Summe oder eine Fußzeile aus. Wo endet die Tabelle?",
 
-	"Rows with far fewer cells":       "Zeilen mit viel weniger Zellen",
+	"This row has fewer cells than the head. A line break may have divided a record. How should it be read?": "" +
+		"Diese Zeile hat weniger Zellen als die Kopfzeile. Vielleicht hat ein Zeilenumbruch einen Eintrag geteilt. Wie soll sie gelesen werden?",
+	"{count} rows have fewer cells than the head. Line breaks may have divided records. How should they be read?": "" +
+		"{count} Zeilen haben weniger Zellen als die Kopfzeile. Vielleicht haben Zeilenumbrüche Einträge geteilt. Wie sollen sie gelesen werden?",
+	"Rows with fewer cells":           "Zeilen mit weniger Zellen",
 	"List them as errors":             "Als Fehler auflisten",
 	"Take the missing cells as empty": "Fehlende Zellen als leer behandeln",
 

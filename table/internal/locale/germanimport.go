@@ -36,8 +36,8 @@ var germanOfProblems = map[string]string{
 		"Diese Zeile hat mehr Zellen als die Kopfzeile. Eine Zelle, die das Trennzeichen enthält, muss in Anführungszeichen stehen.",
 	"This row looks like a total or a footer. If it is a record, add it in the list.": "" +
 		"Diese Zeile sieht wie eine Summe oder eine Fußzeile aus. Wenn sie ein Eintrag ist, legen Sie ihn in der Liste an.",
-	"This row has far fewer cells than the others. Quotation marks around the whole row may have joined them.": "" +
-		"Diese Zeile hat viel weniger Zellen als die anderen. Vielleicht haben Anführungszeichen um die ganze Zeile die Zellen zusammengefasst.",
+	"This row has fewer cells than the head. A line break may have divided it, or quotation marks may have joined its cells.": "" +
+		"Diese Zeile hat weniger Zellen als die Kopfzeile. Vielleicht hat ein Zeilenumbruch sie geteilt, oder Anführungszeichen fassen Zellen zusammen.",
 	"A character of this cell is lost. Choose another encoding, or type the cell again.": "" +
 		"Ein Zeichen dieser Zelle ist verloren gegangen. Wählen Sie eine andere Kodierung, oder geben Sie den Inhalt der Zelle erneut ein.",
 	"No stored record that you can choose has this key. If the column has names, give it the head “{label}”.": "" +
