@@ -1,15 +1,17 @@
 package table
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/lockstep-go/lockstep/table/internal/foreignkey"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
-// Referrer is a column that refers to the rows of a table. Both names are written as SQL needs them.
+// Referrer is a column that refers to the rows of a table. All names are written as SQL needs them.
 type Referrer struct {
 	Table, Column string
+	RowID         string // tells the rows of Table apart within one statement; it is Column if the database has nothing for that
 }
 
 // Referrers returns the columns that would keep a row of a table from being deleted, in all tables of the database. Each is the only
@@ -20,7 +22,8 @@ func Referrers(ctx context.Context, db Querier, table string) ([]Referrer, error
 	var referrers []Referrer
 	for _, k := range keys {
 		if k.Restricts() && k.LeadsToID() {
-			referrers = append(referrers, Referrer{Table: k.Child, Column: statement.Quote(k.Columns[0].Name)})
+			column := statement.Quote(k.Columns[0].Name)
+			referrers = append(referrers, Referrer{Table: k.Child, Column: column, RowID: cmp.Or(k.RowID, column)})
 		}
 	}
 	return referrers, err

@@ -18,7 +18,7 @@ func (d database) referrersOf(name string) string {
 	must(d.t, err)
 	var names []string
 	for _, r := range referrers {
-		d.exec(`UPDATE ` + r.Table + ` SET ` + r.Column + ` = NULL`)
+		d.exec(`UPDATE ` + r.Table + ` SET ` + r.Column + ` = NULL WHERE ` + r.RowID + ` IN (SELECT ` + r.RowID + ` FROM ` + r.Table + `)`)
 		names = append(names, strings.ReplaceAll(r.Table+"."+r.Column, `"`, ""))
 	}
 	slices.Sort(names)
