@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
@@ -72,6 +73,9 @@ func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *
 		Table: s.Table, Label: s.Label, LabelType: label, Parent: s.Parent, Detail: s.Detail, Order: s.Order,
 		KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key), InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
 		Rules: scope.rules(),
+	}
+	if users := scope.users; users != nil && strings.EqualFold(s.Table, users.Table) {
+		source.Disabled = users.Disabled
 	}
 	tables := reads{s.Table: ""}
 	if scope.column != "" && !s.IsShared && s.Where == "" {

@@ -35,6 +35,9 @@ type Users struct {
 	Of    func(context.Context) string // returns the id of the signed-in user, or ""
 	Table string                       // has the column id
 	Name  string                       // SQL for what a history shows of a user, without an alias
+	// Disabled is an SQL condition without an alias, or "". Such a user is not offered for a reference to Table, and is refused as its
+	// new value. Rows that refer to them keep them, and filters find those rows.
+	Disabled string
 
 	tables rows.Registry
 }

@@ -71,11 +71,12 @@ func (r run) decodeRows(ctx context.Context, some []csvfile.Row) ([]entry, error
 
 func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) {
 	e.Row, e.shared = row, map[string]digest{}
-	entered, refusals := url.Values{}, map[string]string{}
+	entered, refusals, tags := url.Values{}, map[string]string{}, map[string][]importer.NamedTag{}
 	for _, f := range r.fields {
 		switch {
 		case f.IsTags:
-			entered[f.Name], refusals[f.Name] = r.resolveTags(&e, f, labels)
+			tags[f.Name], refusals[f.Name] = r.resolveTags(&e, f, labels)
+			entered[f.Name] = importer.IDsOf(tags[f.Name])
 		case f.IsReference:
 			id, refusal := e.resolve(r.into.Locale, f, r.labelIn(row, f), r.imp.presetOf(f.Name), labels)
 			entered.Set(f.Name, id)
@@ -91,6 +92,7 @@ func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) 
 		e.Problems = []actors.Problem{{Code: codeOfCell, Message: r.say(refusal)}}
 		return e, nil
 	}
+	e.Tags = tags
 	for _, f := range r.fields {
 		switch cell, value := r.imp.cellOf(row, f.Name), entered.Get(f.Name); {
 		case strings.ContainsRune(cell, utf8.RuneError):

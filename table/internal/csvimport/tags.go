@@ -1,6 +1,7 @@
 package csvimport
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
@@ -27,19 +28,19 @@ func (r reader) tagsIn(row csvfile.Row, f importer.Field) (titles []string) {
 	return titles
 }
 
-// resolveTags returns the ids for a cell of tags, or else a refusal that names the first wrong one.
-func (r reader) resolveTags(e *entry, f importer.Field, labels targets) (ids []string, refusal string) {
+// resolveTags returns the tags of a cell, and a refusal that names the first wrong one.
+func (r reader) resolveTags(e *entry, f importer.Field, labels targets) (tags []importer.NamedTag, refusal string) {
 	titles := r.tagsIn(e.Row, f)
 	isUnknown := func(title string) bool { return labels.find(labelOf(f.Name, title)) == nil }
 	if whole := r.labelIn(e.Row, f); slices.ContainsFunc(titles, isUnknown) && !isUnknown(whole) {
 		titles = []string{whole}
 	}
 	for _, title := range titles {
-		id, refusal := e.resolve(r.into.Locale, f, title, "", labels)
-		if refusal != "" {
-			return nil, r.into.Locale.QuoteAll([]string{title}) + ": " + refusal
+		tag := importer.NamedTag{Label: title}
+		if tag.ID, tag.Refusal = e.resolve(r.into.Locale, f, title, "", labels); tag.Refusal != "" {
+			tag.Refusal = r.into.Locale.QuoteAll([]string{title}) + ": " + tag.Refusal
 		}
-		ids = append(ids, id)
+		tags, refusal = append(tags, tag), cmp.Or(refusal, tag.Refusal)
 	}
-	return ids, ""
+	return tags, refusal
 }

@@ -57,18 +57,19 @@ func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
 }
 
 // untouched returns the fields that an update leaves. With a key, those are the references whose cell has the stored label, which may name
-// several rows. Without one, it only fills the empty references to the own table.
+// several rows, or one that can be no new value. Without one, it only fills the empty references to the own table.
 func (r run) untouched(ctx context.Context, tx *sql.Tx, e entry, stored importer.ImportedRow) (fields []string, err error) {
 	for _, name := range r.mapped() {
 		f, _ := findField(r.fields, name)
 		var before string
-		if f.RefersToOwnTable || f.IsReference && e.HasProblem(name) {
+		if f.IsReference && !f.IsTags {
 			if before, err = r.into.DisplayStored(ctx, tx, stored, name); err != nil {
 				return nil, err
 			}
 		}
-		hasStoredLabel := before != "" && caseless(before) == caseless(r.labelIn(e.Row, f))
-		if r.keyField == "" && (!f.RefersToOwnTable || before != "") || hasStoredLabel && e.HasProblem(name) {
+		cell := r.labelIn(e.Row, f)
+		hasStoredLabel := before != "" && (before == cell || caseless(before) == caseless(cell) && e.HasProblem(name))
+		if r.keyField == "" && (!f.RefersToOwnTable || before != "") || hasStoredLabel {
 			fields = append(fields, name)
 		}
 	}

@@ -203,6 +203,9 @@ func (im *Importer) Merge(stored, imported ImportedRow, fields []string) (merged
 	merged.Problems = slices.DeleteFunc(imported.unreadable(), func(p actors.Problem) bool { return !slices.Contains(fields, p.Field) })
 	imported.row = rows.CopyOf(imported.row)
 	for _, c := range im.columnsNamed(fields) {
+		if tags := imported.Tags[c.Name]; len(tags) > 0 {
+			merged.Problems = keepStoredTags(c, tags, stored.row, imported.row, merged.Problems)
+		}
 		c.AddHiddenTags(stored.row, imported.row) // the user's export lacks them
 		switch {
 		case merged.HasProblem(c.Name), c.IsLeftToDatabase(imported.row), im.hasHiddenLabel(c, stored.row) && c.In(imported.row).IsZero():

@@ -42,6 +42,7 @@ func New(into *rows.Rows, decode Decode) *Importer {
 // ImportedRow is a result of Importer.Decode.
 type ImportedRow struct {
 	Problems []actors.Problem
+	Tags     map[string][]NamedTag // by field, for Merge
 	row      any
 }
 

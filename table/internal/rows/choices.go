@@ -29,6 +29,7 @@ type Source struct {
 
 	InScope     string // the condition for the rows of a scope, whose id is ?, or "" for all rows
 	ScopeColumn string // that InScope compares, unless that is the application's condition
+	Disabled    string // the condition for the rows that keep their labels and can be no new value, or ""
 	NeedsScope  bool   // the empty id has no choices
 	Locale      *locale.Locale
 	Rules       *visibility.Rules // for the viewer of a Lookup
@@ -92,7 +93,8 @@ func (s *Source) Check(ctx context.Context, tx *sql.Tx, sight *visibility.Sight,
 	if id == "" {
 		return nil
 	}
-	found, err := s.find(ctx, tx, sight, lookupOf(scope, id))
+	lookup := lookupOf(scope, id)
+	found, err := s.findAmong(ctx, tx, sight, s.enabled(s.query(lookup)), lookup)
 	if err == nil && len(found) == 0 {
 		return errNoChoice(s.Locale, field)
 	}
@@ -104,7 +106,7 @@ func (s *Source) checkAll(ctx context.Context, tx *sql.Tx, sight *visibility.Sig
 	if len(ids) == 0 {
 		return nil
 	}
-	q := s.inScope(scope)
+	q := s.enabled(s.inScope(scope))
 	q.Select, q.Order, q.Lens = "count(*)", "", sight
 	q.WhereKey(s.Key, ids...)
 	count, err := statement.Value[int](ctx, tx, q)
@@ -118,8 +120,21 @@ func errNoChoice(l *locale.Locale, field string) error {
 	return actors.RejectField(field, "unknown", l.Say(textNoChoice))
 }
 
+// find has a disabled row only if the lookup asks for its id.
 func (s *Source) find(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, lookup Lookup) ([]Choice, error) {
-	return s.findAmong(ctx, tx, sight, s.query(lookup), lookup)
+	q := s.query(lookup)
+	if lookup.IDs == nil {
+		q = s.enabled(q)
+	}
+	return s.findAmong(ctx, tx, sight, q, lookup)
+}
+
+// enabled keeps the rows that can be a new value.
+func (s *Source) enabled(q statement.Query) statement.Query {
+	if s.Disabled != "" {
+		q.Where("(" + s.Disabled + "\n) IS NOT TRUE")
+	}
+	return q
 }
 
 // findAmong is find for a result of query, which can have further conditions.
@@ -274,7 +289,7 @@ func dropNeedlessDetails(choices []Choice) {
 	}
 }
 
-// ChoicesOf returns the visible rows to which a reference can lead: all of them, or the one with an id.
+// ChoicesOf returns the visible rows to which a reference can lead: all that can be a new value, or the one with an id.
 func (r *Rows) ChoicesOf(ctx context.Context, tx *sql.Tx, field, id string) ([]Choice, error) {
 	if r.fault != nil {
 		return nil, r.fault

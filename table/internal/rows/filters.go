@@ -3,6 +3,7 @@ package rows
 // Each field with the fieldtag filter has one or two parameters in the address of its list.
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -171,12 +172,25 @@ func (r *Rows) OfferToFilter(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]
 		return nil, fmt.Errorf("table %s: no reference with the fieldtag filter has the name %q in JSON", r.def.Name, lookup.Field)
 	}
 	q := source.query(lookup)
+	if r.refersToUsers(c) && source.InScope != "" && source.ScopeColumn == "" {
+		source, q = source.withFormerMembers(lookup)
+	}
 	r.whereUsed(&q, c, source)
 	found, err := source.findAmong(ctx, tx, r.sight, q, lookup)
 	if lookup.Text != "" {
 		return offered(found), err
 	}
 	return append(r.wordsOfFilter(c), offered(found)...), err
+}
+
+// withFormerMembers returns a source of users without its condition for a scope, and its query. The rows of a scope still show the label
+// of a user who has left it. They do not show the detail, so the query has that only for those who meet the condition.
+func (s *Source) withFormerMembers(lookup Lookup) (*Source, statement.Query) {
+	all := *s
+	all.InScope, all.Detail = "", "CASE WHEN ("+s.InScope+"\n) THEN "+cmp.Or(s.Detail, "NULL")+" END"
+	q := all.query(lookup)
+	q.Select = q.Bind(q.Select, lookup.Scope)
+	return &all, q
 }
 
 // whereUsed keeps the rows of a source to which a column of these rows refers.

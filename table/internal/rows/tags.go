@@ -247,6 +247,12 @@ func (f *tagsField) withoutDeletedTags(ctx context.Context, tx *sql.Tx, links []
 // TagIDs returns the ids in a column that HasTagIDs.
 func (c Column) TagIDs(row any) []string { return c.tags.idsIn(row) }
 
+// SetTagIDs replaces the ids in a column that HasTagIDs.
+func (c Column) SetTagIDs(row any, ids []string) { c.tags.setIDs(row, ids) }
+
+// TagLabels returns the tags that the viewer of a row sees in a column that HasTagIDs.
+func (c Column) TagLabels(row any) []views.Choice { return c.tags.labelsIn(row) }
+
 // AddHiddenTags gives a row those tags of a stored one that the viewer does not see. It does nothing for a column without tags.
 func (c Column) AddHiddenTags(stored, row any) {
 	if f := c.tags; f != nil {

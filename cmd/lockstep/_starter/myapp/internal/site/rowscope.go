@@ -20,8 +20,8 @@ var (
 	SharedByAll = table.Scope[string]{Users: tableUsers, Locale: value.Locale}
 )
 
-// tableUsers tells package table who reads and writes, and how a history names that user.
-var tableUsers = &table.Users{Of: func(ctx context.Context) string { return UserOf(ctx).ID }, Table: "users", Name: "name"}
+// tableUsers tells package table who reads and writes, how a history names that user, and whom a form does not offer.
+var tableUsers = &table.Users{Of: func(ctx context.Context) string { return UserOf(ctx).ID }, Table: "users", Name: "name", Disabled: "disabled"}
 
 // AsOwner turns a right of the user into that for the rows of an owner, who must be this user.
 func AsOwner(may func(context.Context) error) func(context.Context, string) error {
