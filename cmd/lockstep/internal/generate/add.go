@@ -31,6 +31,7 @@ type extension struct {
 	before    []file
 	after     []file
 	migration file
+	indexes   file // a second migration; it has no content if no stored table gets an index
 }
 
 // planFields returns what adds fields to a resource.
@@ -52,9 +53,7 @@ func (app *application) planFields(request request, compile compiler) (addition,
 	}
 	notes = slices.Concat(notes, e.notesOnStoredRows(), e.notesOnFields(e.fields), []string{adviceToTest})
 	added := addition{changed: changed, record: record, feature: e.goPackage, path: e.wayTo(e.Path(), e.Many), notes: notes}
-	if e.needsMigration() {
-		added.files = []file{e.migration}
-	}
+	added.files = e.migrations()
 	if problem != nil {
 		added.unfinished = fmt.Errorf("the files are written, but %w\n%s", problem, adviceToFinish)
 	}
@@ -90,15 +89,28 @@ func (app *application) extend(request request) (extension, error) {
 	if err := app.checkNames(e.after, before); err != nil {
 		return extension{}, err
 	}
-	script, err := m.names.avoidTakenNames(e.migrationOf(e.fields, m.tables))
+	columns, indexes := e.migrationsOf(e.fields, m.tables)
+	if columns, err = m.names.avoidTakenNames(columns); err != nil {
+		return extension{}, err
+	}
 	subject := "add_" + e.fields[0].Name + name(textIf(len(e.fields) > 1, "_and_more")) + "_to_" + e.Many
-	e.migration = file{m.nextFile(subject), script}
+	e.migration = file{m.nextFile(subject), columns}
+	if indexes, err = m.names.avoidTakenNames(indexes); len(indexes) > 0 {
+		m.last, _, _ = strings.Cut(path.Base(e.migration.name), "_")
+		e.indexes = file{m.nextFile(subject + "_indexes"), withoutLocks(indexes)}
+	}
 	return e, err
 }
 
-// needsMigration is false if the new fields are all sums.
-func (e extension) needsMigration() bool {
-	return slices.ContainsFunc(e.fields, func(f *field) bool { return !f.IsSum() })
+// migrations returns none if the new fields are all sums.
+func (e extension) migrations() []file {
+	switch {
+	case e.indexes.content != nil:
+		return []file{e.migration, e.indexes}
+	case slices.ContainsFunc(e.fields, func(f *field) bool { return !f.IsSum() }):
+		return []file{e.migration}
+	}
+	return nil
 }
 
 // filesIn returns the code that people write in a folder, by the names there.
@@ -151,8 +163,8 @@ func (e extension) errorWithLines(problem error) error {
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		lines.WriteString(merge.Diff(path.Join(e.folder(), name), string(before[name]), string(after[name])))
 	}
-	if e.needsMigration() {
-		lines.WriteString(merge.Diff(e.migration.name, "", string(e.migration.content)))
+	for _, migration := range e.migrations() {
+		lines.WriteString(merge.Diff(migration.name, "", string(migration.content)))
 	}
 	lines.WriteString(merge.Diff(definitionFile(e.Many), "", definitionOf(e.fields)))
 	return fmt.Errorf("the new fields need these lines, shown in the code as it was generated:\n\n%s\nNothing has changed, because %w\n"+

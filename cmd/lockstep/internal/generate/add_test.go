@@ -120,7 +120,7 @@ func TestConflictChangesNothingAndPrintsTheLines(t *testing.T) {
 		t.Errorf("with --force, the error is %v", err)
 	}
 	wantWords(t, f.files()[invoicesTemplate], "<<<<<<< yours <p>No search.</p> =======", "@ui.CheckField(")
-	wantWords(t, f.files()[invoicesDefinition]+f.lastMigration(), "--add paid:bool", "ADD COLUMN paid")
+	wantWords(t, f.files()[invoicesDefinition]+f.lastMigration(), "--add paid:bool", "CREATE INDEX CONCURRENTLY invoices_by_paid")
 }
 
 func TestResultThatDoesNotCompileIsNotWritten(t *testing.T) {

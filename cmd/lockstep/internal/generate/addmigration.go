@@ -1,6 +1,6 @@
 package generate
 
-// The migration of --add meets rows, and the previous build inserts more of them without the new columns while a deploy lasts. So each
+// The migrations of --add meet rows, and the previous build inserts more of them without the new columns while a deploy lasts. So each
 // column has a default or can be NULL, and stays so. Only Validate requires a value.
 
 import (
@@ -11,9 +11,10 @@ import (
 	"strings"
 )
 
-// migrationOf returns the SQL that adds some fields to the stored tables. It creates the tables of lines and tags that are new.
-func (r *resource) migrationOf(fields []*field, stored schema) []byte {
-	var b bytes.Buffer
+// migrationsOf returns the SQL that adds some fields to the stored tables, and creates the tables of lines and tags that are new. It
+// returns the indexes of the stored tables apart, because these take long, and the first script keeps its locks until it ends.
+func (r *resource) migrationsOf(fields []*field, stored schema) (columns, indexes []byte) {
+	var b, later bytes.Buffer
 	b.WriteString("-- +goose Up")
 	for _, part := range r.withLines() {
 		added := part.fieldsWhere(func(f *field) bool { return slices.Contains(fields, f) && f.hasOwnColumn() })
@@ -30,14 +31,33 @@ func (r *resource) migrationOf(fields []*field, stored schema) []byte {
 		for _, f := range added {
 			f.writeAddedColumn(&b)
 		}
-		writeIndexesOfValues(&b, added)
+		writeIndexesOfValues(&later, added)
 		if part.parent == nil {
-			part.writeIndexes(&b, added)
+			part.writeIndexes(&later, added)
 		} else {
-			writeIndexesOfReferences(&b, added)
+			writeIndexesOfReferences(&later, added)
 		}
 	}
 	writeLinkTables(&b, fields)
+	return b.Bytes(), later.Bytes()
+}
+
+const startOfIndexes = `-- +goose NO TRANSACTION
+-- +goose Up
+-- PostgreSQL builds each index while others use the table, and first drops what an interrupted attempt has left. SQLite runs the plain lines.
+`
+
+// withoutLocks returns a migration that creates the indexes of a script, and can be repeated after an interruption.
+func withoutLocks(indexes []byte) []byte {
+	b := bytes.NewBufferString(startOfIndexes)
+	for _, m := range indexLine.FindAllStringSubmatch(string(indexes), -1) {
+		create, isPostgresOnly := strings.CutPrefix(m[1], "-- postgres: ")
+		_, rest, _ := strings.Cut(m[0], m[1]+" ")
+		fmt.Fprintf(b, "\n-- postgres: DROP INDEX CONCURRENTLY IF EXISTS %s;\n-- postgres: %s CONCURRENTLY %s\n", m[2], create, rest)
+		if !isPostgresOnly {
+			fmt.Fprintf(b, "%s IF NOT EXISTS %s\n", create, rest)
+		}
+	}
 	return b.Bytes()
 }
 

@@ -105,7 +105,7 @@ func (r *resource) define(app *application, request request) error {
 	if err != nil {
 		return err
 	}
-	r.follow(r.migrationOf(added, stored))
+	r.follow(slices.Concat(r.migrationsOf(added, stored)))
 	for _, part := range r.withLines() {
 		part.markTitle(app.titles[string(part.Many)])
 	}

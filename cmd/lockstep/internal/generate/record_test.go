@@ -74,7 +74,7 @@ func TestRenameByHandStopsAddUntilTheRecordIsCorrected(t *testing.T) {
 	f.wantNoRepairs()
 	f.generate("--add invoices due:datetime")
 	wantWords(t, f.files()[invoicesCode], "Deadline value.Date ", "Due value.DateTime ")
-	wantWords(t, f.lastMigration(), "CREATE INDEX invoices_by_due2 ON") // the renamed column has kept its index
+	wantWords(t, f.lastMigration(), "CREATE INDEX IF NOT EXISTS invoices_by_due2 ON") // the renamed column has kept its index
 }
 
 func TestFieldThatWasAddedByHandIsNoRepair(t *testing.T) {

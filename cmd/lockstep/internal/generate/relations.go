@@ -26,7 +26,7 @@ var (
 )
 
 // indexLine matches a CREATE INDEX as the command writes it. Its groups are the start, the name and the rest after the table.
-var indexLine = regexp.MustCompile(`(?m)^((?:-- postgres: )?CREATE (?:UNIQUE )?INDEX) (\w+) ON \w+ (.*?;)`)
+var indexLine = regexp.MustCompile(`(?m)^((?:-- postgres: )?CREATE (?:UNIQUE )?INDEX) (?:CONCURRENTLY |IF NOT EXISTS )?(\w+) ON \w+ (.*?;)`)
 
 // apply follows the statements of a migration.
 func (rs relations) apply(script string) {

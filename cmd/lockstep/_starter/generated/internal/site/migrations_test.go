@@ -69,3 +69,21 @@ func TestMigrationHasLinesForPostgreSQL(t *testing.T) {
 	sitetest.Want(t, "indexes", d.text(`SELECT string_agg(name, ' ' ORDER BY name) FROM `+indexes+` WHERE name LIKE 'by%'`), d.either("by_c", "by_a by_b by_c by_d"))
 	sitetest.Want(t, "applied", d.text(`SELECT count(*) FROM goose_db_version WHERE version_id > 0`), "4")
 }
+
+func TestReferenceOfATeamIsRemovedAsTheManualSays(t *testing.T) {
+	t.Parallel()
+	scripts := []string{`
+		CREATE TABLE buyers (id text PRIMARY KEY, team_id text NOT NULL, UNIQUE (team_id, id));
+		CREATE TABLE bills (id text, team_id text NOT NULL, buyer_id text NOT NULL, FOREIGN KEY (team_id, buyer_id) REFERENCES buyers (team_id, id));
+		INSERT INTO buyers VALUES ('mill', 'acme');
+		INSERT INTO bills VALUES ('1', 'acme', 'mill');`,
+		`ALTER TABLE bills ALTER COLUMN buyer_id DROP NOT NULL;`,
+		`UPDATE bills SET buyer_id = NULL;`,
+		`DELETE FROM buyers; INSERT INTO bills (id, team_id) VALUES ('2', 'acme');`,
+	}
+	d := openBareDatabase(t, scripts...)
+	sitetest.Want(t, "bills", d.text(`SELECT count(*) FROM bills`), "2")
+
+	drop := fstest.MapFS{"migrations/9_drop.sql": {Data: []byte("-- +goose Up\nALTER TABLE bills DROP COLUMN buyer_id;")}}
+	sitetest.Want(t, "advice", strings.Contains(fmt.Sprint(migrate(t.Context(), d.address, drop)), "keep it, and empty it"), !isPostgres(d.address))
+}

@@ -140,8 +140,12 @@ func dropChecks(ctx context.Context, pool *sql.DB, folder fs.FS, name string) er
 	return nil
 }
 
-// adviceFor explains the error of a migration that meets a table of another program.
+// adviceFor explains the error of a migration that meets a table of another program, or drops a team's reference on SQLite.
 func adviceFor(err error) string {
+	if strings.Contains(err.Error(), "in foreign key definition") {
+		return "; SQLite cannot drop a column whose foreign key has two columns, so keep it, and empty it: " +
+			"ALTER TABLE … ALTER COLUMN … DROP NOT NULL; UPDATE … SET … = NULL;"
+	}
 	if !nameIsTaken.MatchString(err.Error()) {
 		return ""
 	}
