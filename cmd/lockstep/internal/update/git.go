@@ -120,7 +120,18 @@ func (r repository) stage(ctx context.Context, files []file, conflicts []change)
 			return err
 		}
 	}
-	return nil
+	return r.checkNotIgnored(ctx, paths[len(moduleFiles):])
+}
+
+// checkNotIgnored returns an error that names those of some files which Git ignores, because a clone would lack them.
+func (r repository) checkNotIgnored(ctx context.Context, paths []string) error {
+	names, err := r.run(ctx, nil, append([]string{"ls-files", "--others", "--ignored", "--exclude-standard", "--", starter.RecordFile}, paths...)...)
+	if err != nil || names == "" {
+		return err
+	}
+	ignored := strings.Join(strings.Fields(names), " ")
+	return fmt.Errorf("a rule of Git ignores some of them, so no commit would have these. To find the rule, and to add them, run:\n\n"+
+		"\tgit check-ignore --verbose %s\n\tgit add --force %[1]s", ignored)
 }
 
 // markUnmerged replaces a file's entry in the index by its three versions.

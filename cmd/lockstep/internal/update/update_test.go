@@ -394,6 +394,14 @@ func TestRecordSurvivesTheRulesOfTheRepository(t *testing.T) {
 	p.update(today, "", "up to date")
 }
 
+func TestNewFilesThatGitIgnoresAreNamed(t *testing.T) {
+	p := newProject(t, starterOf(nil), nil)
+	p.write(texts{"global": "*.sql\n"})
+	p.git("config core.excludesFile global")
+	p.commit()
+	p.update(starterOf(texts{"migrations/3_a.sql": plain, "f": plain}), "git add --force migrations/3_a.sql")
+}
+
 func TestGeneratedCodeWithTheNameOfAnExampleIsNotTouched(t *testing.T) {
 	today, err := starter.Load(todaysFiles)
 	must(t, err)
