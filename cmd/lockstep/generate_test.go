@@ -26,7 +26,7 @@ var checkedResources = []string{
 	"categories name:string",
 	"products name:string price:money stock:int status:enum:draft,active 'notes:text?' 'released:date?' category:references",
 	"--shared samples 'a:string?' 'b:int?' 'c:float?' 'd:money?' 'e:bool?' 'f:datetime?' 'g:enum:x,y?' 'h:references:samples?'",
-	"time_windows submit:datetime done:bool hours:float user:references", // forms ignore a button that is named submit
+	"time_windows submit:datetime done:bool hours:float", // forms ignore a button that is named submit
 	"contacts email:email:unique 'site:url?' 'sku:string:unique?' 'level:enum:low,medium,high?' 'number:int:unique?'",
 	"--shared fees amount:money:unique",
 	"--shared passes fee:references:unique",
@@ -205,12 +205,16 @@ func randomResources(random *rand.Rand) []string {
 	if full {
 		count = len(plurals)
 	}
-	public := []string{"users", "samples"}                                                     // the tables to refer to
+	public := []string{"samples"}                                                              // the tables to refer to
 	private := map[string][]string{"": {"notes", "products"}, "--team": {"clients", "stages"}} // by the flag that may refer to them
 	var lines []string
 	for i, p := range random.Perm(len(plurals))[:count] {
 		flag := []string{"", "--admin", "--team", "--shared"}[i%4]
-		targets := slices.Concat(private[flag], public)
+		tags := "samples"
+		if flag == "--admin" || flag == "--team" { // no other resource can refer to users
+			tags = "users"
+		}
+		targets := slices.Concat([]string{tags}, private[flag], public)
 		line, hasLabel := flag+" "+plurals[p], false
 		if random.IntN(2) == 1 {
 			line += []string{" --page", " --history"}[random.IntN(2)]
@@ -230,7 +234,7 @@ func randomResources(random *rand.Rand) []string {
 			case "references":
 				typ += ":" + targets[random.IntN(len(targets))]
 			case "tags":
-				typ += ":users"
+				typ += ":" + tags
 			}
 			if !strings.HasPrefix(typ, "enum") && typ != "bool" && typ != "text" && isColumn && !isOfLine && random.IntN(4) == 0 {
 				typ += ":unique"

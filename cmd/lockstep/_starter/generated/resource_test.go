@@ -27,8 +27,8 @@ func siteWithVisits(t *testing.T) (s wholeSite, ada, ben *webtest.Visitor) {
 	s.Exec(`
 		INSERT INTO fees (id, created, amount) VALUES ('ada', 1, 1), ('ben', 2, 2);
 		INSERT INTO passes (id, created, fee_id) SELECT id, created, id FROM fees;
-		INSERT INTO time_windows (id, owner, created, submit, done, hours, user_id)
-		SELECT name, id, 1, '2025-01-01 09:30:00', false, 1, id FROM users;
+		INSERT INTO time_windows (id, owner, created, submit, done, hours)
+		SELECT name, id, 1, '2025-01-01 09:30:00', false, 1 FROM users;
 		UPDATE time_windows SET submit = '2025-01-02 09:30:00' WHERE id = 'ben'`)
 	s.insertNumbered(30, `
 		INSERT INTO visits (id, owner, created, pass_id, time_window_id)

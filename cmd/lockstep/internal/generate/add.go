@@ -86,6 +86,9 @@ func (app *application) extend(request request) (extension, error) {
 		return extension{}, err
 	}
 	e.fields = slices.DeleteFunc(e.allFields(), func(f *field) bool { return old.fieldLike(f) != nil })
+	if err := e.checkUsersOffered(e.fields); err != nil {
+		return extension{}, err
+	}
 	if err := app.checkNames(e.after, before); err != nil {
 		return extension{}, err
 	}

@@ -40,7 +40,7 @@ func (a access) IsOwned() bool { return a == access{} }
 func (a access) note(thing string) string {
 	switch {
 	case a.IsShared:
-		return "All signed-in users see and change the same " + thing + ", and anyone can register unless you set REGISTRATION."
+		return "All signed-in users see and change the same " + thing + ". REGISTRATION says who can get an account."
 	case a.IsTeam:
 		return "Only the owners and members of a team see and change its " + thing + ". To admit another role, add it to MayRead."
 	case a.IsAdmin:

@@ -38,7 +38,7 @@ func (r *resource) Right() right {
 		}
 	}
 	ofUser := right{
-		Comment:   "who sees and changes all " + rows + "." + textIf(r.IsShared, " Without REGISTRATION, anyone can register."),
+		Comment:   "who sees and changes all " + rows + "." + textIf(r.IsShared, " REGISTRATION says who can get an account."),
 		Answer:    "actors.AllowIf(site.IsSignedIn(ctx))",
 		OfRequest: "MayUse(r.Context())",
 		InScope:   sameRights("site.InAnyScope(MayUse)"),

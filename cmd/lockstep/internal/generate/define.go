@@ -34,6 +34,9 @@ func planResource(app *application, request request) (addition, error) {
 	if err := r.define(app, request); err != nil {
 		return addition{}, err
 	}
+	if err := r.checkUsersOffered(r.allFields()); err != nil {
+		return addition{}, err
+	}
 	if err := r.checkStored(migrations); err != nil {
 		return addition{}, err
 	}

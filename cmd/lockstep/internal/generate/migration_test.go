@@ -14,11 +14,11 @@ import (
 func TestEachForeignKeyAndEachTabHasItsIndex(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--shared countries name:string")
-	for flag, prefix := range map[string]string{"": "own_", "--shared": "all_", "--team": "our_"} {
+	for flag, prefix := range map[string]string{"": "own_", "--admin": "all_", "--team": "our_"} {
 		f.generate(fmt.Sprintf("%s --page %scustomers name:string", flag, prefix))
-		f.generate(fmt.Sprintf("%s --page --under customer --under parent %sbills name:string:unique paid:bool scan:file user:references "+
+		f.generate(fmt.Sprintf("%s --page --under customer --under parent %sbills name:string:unique paid:bool scan:file %[3]s "+
 			"customer:references:%[2]scustomers payer:references:%[2]scustomers parent:references:%[2]sbills? country:references "+
-			"lines.payer:references:%[2]scustomers lines.country:references", flag, prefix))
+			"lines.payer:references:%[2]scustomers lines.country:references", flag, prefix, textIf(flag != "", "user:references")))
 	}
 	db, err := sql.Open("sqlite", ":memory:")
 	must(t, err)

@@ -15,8 +15,7 @@ func (r *resource) notesOnFields(fields []*field) []string {
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
 	}
 	if !r.IsTeam && r.tables.hasTeams() {
-		namesUsers := slices.ContainsFunc(r.tablesOf(references), func(t target) bool { return t.Table == "users" })
-		notes = append(notes, "Without --team, these rows belong to no team."+textIf(namesUsers, " Their form shows the members of ALL teams."))
+		notes = append(notes, "Without --team, these rows belong to no team.")
 	}
 	notes = append(notes, r.notesOnTablesWithoutKey(references)...)
 	if slices.ContainsFunc(fields, (*field).IsFile) {

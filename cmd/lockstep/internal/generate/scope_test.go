@@ -47,12 +47,37 @@ func TestMistakeWithTeamsIsNamedAndChangesNothing(t *testing.T) {
 	}
 }
 
-func TestCommandWithoutTheFlagWarnsInAnApplicationWithTeams(t *testing.T) {
+func TestOnlyAdminsAreOfferedTheUsersOfAllTeams(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--team clients name:string")
-	if out := f.generate("todos title:string user:references"); !strings.Contains(out, "the members of ALL teams") {
-		t.Errorf("the output is:\n%s", out)
+	f.generate("--shared rooms name:string")
+	for _, command := range []string{"todos title:string", "--shared todos title:string", "--add rooms"} {
+		for _, field := range []string{"user:references", "helpers:tags:users?", "lines.helper:references:users"} {
+			f.refuses(command+" "+field, "would list the users of all teams")
+		}
 	}
+	f.generate("--admin badges title:string user:references helpers:tags:users")
+
+	f.withSQLite(`CREATE TABLE "Shift" (id integer PRIMARY KEY, name text, user_id text REFERENCES users);
+		CREATE TABLE lockstep_row_changes (n integer); CREATE TABLE goose_db_version AS SELECT 1 AS version_id`)
+	f.migrate(map[string]bool{})
+	f.adopt("--shared --table Shift shifts")
+	if code := f.files()["features/shifts/shifts.go"]; code == "" || strings.Contains(code, "NewChoices") {
+		t.Errorf("the screen of an existing table is:\n%s", code)
+	}
+}
+
+func TestTeamsAreNotAddedWhileAFormOffersAllUsers(t *testing.T) {
+	const code = "features/todos/todos.go"
+	f := newFolder(t)
+	f.generate("--admin badges user:references")
+	f.generate("todos title:string user:references")
+	f.refuses(firstOfATeam, "all teams:\n  \"todo_user_choices\", in "+code+"\nRemove")
+
+	f.write(code, strings.Replace(f.files()[code], "site.IsSignedIn(ctx)", "site.UserOf(ctx).Admin", 1))
+	f.generate(firstOfATeam)
+	f.generate("--add todos note:text") // its record still has the field
+	f.wantNoRepairs()
 }
 
 func TestTableThatIsOnlyNamedTeamsIsOrdinary(t *testing.T) {

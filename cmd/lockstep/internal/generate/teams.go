@@ -47,6 +47,9 @@ func (app *application) planTeams(today fs.FS) (addition, error) {
 	if err := app.checkRoomForTeams(own, files, code); err != nil {
 		return addition{}, err
 	}
+	if err := app.checkNoFormOffersAllUsers(); err != nil {
+		return addition{}, err
+	}
 	placeMigrations(own, files)
 	notes, err := app.planStartPage()
 	if err != nil {

@@ -139,7 +139,7 @@ func TestAdviceToRenameWhatTeamsNeedWorksForOldAndNewDatabases(t *testing.T) {
 			t.Setenv("DATABASE_URL", "")
 			f, applied := newFolder(t), map[string]bool{}
 			f.generate("--shared teams name:string:unique")
-			f.generate("--shared memberships user:references team:references")
+			f.generate("--admin memberships user:references team:references")
 			f.generate("--shared invitations email:email")
 			newDatabase(f)
 			f.migrate(applied)
