@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 
@@ -113,4 +114,27 @@ func TestRestoredRowHasItsLinesAndItsFile(t *testing.T) {
 	sitetest.Want(t, "line", page.Text("#ticket-line-a [data-label=Deal]"), "Secret tea")
 	sitetest.Want(t, "history", textsOf(page, "#row-history header p"), "ben restored this, ada deleted this")
 	sitetest.Want(t, "file", s.Download(ada, allPhotos+"/valve/file/image"), string(picture.Content))
+}
+
+func TestDeletedAccountLeavesNoNameInAHistory(t *testing.T) {
+	t.Parallel()
+	s, ada, ben := siteWithTickets(t, "member")
+	s.Exec(`UPDATE users SET name = 'Ben "B." Miller' WHERE name = 'ben'; UPDATE tickets SET assignee_id = NULL`)
+	for _, ticket := range []string{"/pump", "/roof"} {
+		ada.Load(allTickets+ticket+"/photos?edit-row=1").Form("dialog form").Choose("assignee_id", "Miller", `Ben "B." Miller`).Press("Save")
+	}
+	page := ada.Get(allTickets + "/pump")
+	page.WaitText("#row-history ins", `Ben "B." Miller`)
+	s.Exec(`DELETE FROM photos`)
+	s.Post(ada, allTickets+"/delete", `{"ids": ["roof"]}`)
+	sitetest.Want(t, "deleted rows with his name", s.Count(`deleted_rows WHERE content LIKE '%Miller%'`), 1)
+
+	ben.Get("/account/delete").Form("main form").Fill("current", sitetest.Password).Submit()
+	page.WaitText("#row-history ins", "A former user")
+	const named = `(SELECT changes AS document FROM row_history UNION ALL SELECT content FROM deleted_rows) AS kept WHERE document LIKE '%Miller%'`
+	for end := time.Now().Add(time.Minute); s.Count(named) > 0 && time.Now().Before(end); {
+		time.Sleep(20 * time.Millisecond)
+	}
+	sitetest.Want(t, "documents with his name", s.Count(named), 0)
+	sitetest.Want(t, "the filter finds his rows", strings.Contains(ada.Load(allTickets).Text("select[name=assignee_id]"), "A former user"), true)
 }

@@ -3,6 +3,7 @@ package chat
 
 import (
 	"context"
+	"database/sql"
 	"net/http"
 	"slices"
 
@@ -27,8 +28,15 @@ type Room struct {
 
 // Post is the input of Say.
 type Post struct {
-	Author string `json:"author" form:"server"`
-	Text   string `json:"text"`
+	AuthorID string `json:"author_id" form:"server"`
+	Author   string `json:"author" form:"server"`
+	Text     string `json:"text"`
+}
+
+// Author is the input of Forget and ForgetAuthor.
+type Author struct {
+	ID   string `json:"id"`
+	Name string `json:"name"` // for a post without an AuthorID
 }
 
 func (in Post) Validate(p *actors.Problems) {
@@ -39,6 +47,9 @@ var (
 	Rooms = actors.Define("chat_room", func() Room { return Room{} })
 	Say   = actors.Command(Rooms, "say", (*Room).Say)
 	Posts = actors.Observable(Rooms, "posts", func(r Room) []Post { return r.Posts })
+
+	Forget       = actors.Command(Rooms, "forget", (*Room).Forget)
+	ForgetAuthor = actors.Job[Author]("forget_chat_author")
 
 	lobby = Rooms.Ref("lobby")
 )
@@ -53,7 +64,22 @@ var Feature = site.Feature{
 			return actors.AllowIf(site.IsSignedIn(ctx))
 		}),
 	},
-	Routes: routes,
+	Routes:             routes,
+	Jobs:               jobs,
+	BeforeUserDeletion: forgetUser,
+}
+
+func jobs(a *site.App) []actors.JobExecutor {
+	return []actors.JobExecutor{ForgetAuthor.By(func(ctx context.Context, job actors.JobCall[Author]) error {
+		_, err := Forget.Tell(actors.AsServer(ctx), a.Runtime(), lobby, job.In)
+		return err
+	})}
+}
+
+// forgetUser enqueues a job, which commits with the deletion of the account.
+func forgetUser(a *site.App, ctx context.Context, _ *sql.Tx) error {
+	user := site.UserOf(ctx)
+	return ForgetAuthor.Enqueue(ctx, a.Runtime(), Author{ID: user.ID, Name: user.Name})
 }
 
 func routes(a *site.App, r chi.Router) {
@@ -64,9 +90,10 @@ func routes(a *site.App, r chi.Router) {
 	}, setAuthor))
 }
 
-// setAuthor sets the field that the tag form:"server" closes for visitors.
+// setAuthor sets the fields that the tag form:"server" closes for visitors.
 func setAuthor(r *http.Request, in *Post) error {
-	in.Author = site.UserOf(r.Context()).Name
+	user := site.UserOf(r.Context())
+	in.AuthorID, in.Author = user.ID, user.Name
 	return nil
 }
 
@@ -75,6 +102,16 @@ func (r *Room) Say(_ *actors.Turn[Room], in Post) error {
 	r.Posts = slices.Insert(r.Posts, 0, in)
 	if len(r.Posts) > maxPosts {
 		r.Posts = r.Posts[:maxPosts]
+	}
+	return nil
+}
+
+// Forget takes the name of a deleted user off their posts.
+func (r *Room) Forget(_ *actors.Turn[Room], in Author) error {
+	for i, post := range r.Posts {
+		if post.AuthorID == in.ID || post.AuthorID == "" && post.Author == in.Name {
+			r.Posts[i] = Post{Author: site.DeletedUserName, Text: post.Text}
+		}
 	}
 	return nil
 }

@@ -33,3 +33,18 @@ func TestRefusedPostIsShownAtTheAddressOfThePage(t *testing.T) {
 	page.Form("main form").Fill("text", " ").Submit()
 	sitetest.Want(t, "status of its address", s.Get(ada, page.URL()).StatusCode, http.StatusOK)
 }
+
+func TestPostLosesTheNameOfADeletedUser(t *testing.T) {
+	t.Parallel()
+	s := sitetest.Open(t, site.ForTest(chat.Feature))
+	ada, ben := s.User("ada"), s.User("ben")
+	s.Exec(`UPDATE users SET name = 'Kim'`)
+	s.Post(ben, chat.Path, `{"text": "His"}`)
+	s.Post(ada, chat.Path, `{"text": "Hers"}`)
+	s.Exec(`UPDATE users SET name = 'ada' WHERE email = 'ada@example.com'`)
+
+	page := ben.Get(chat.Path)
+	ada.Get("/account/delete").Form("main form").Fill("current", sitetest.Password).Submit()
+	page.WaitText("main li:first-child p", "A former user Hers")
+	sitetest.Want(t, "another user of that name", page.Text("main li:last-child p"), "Kim His")
+}

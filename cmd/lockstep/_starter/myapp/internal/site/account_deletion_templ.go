@@ -38,14 +38,14 @@ func ownDeletionPage() templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<p>This deletes your account, and the data and files that belong only to you. <b>It cannot be undone.</b></p><p>What you have shared with others stays. If it is assigned to you, it then names “")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<p>This deletes your account, and the data and files that belong only to you. <b>It cannot be undone.</b></p><p>What you have shared with others stays. Where it has named you, as its author or in its history, it then names “")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var3 string
-			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(deletedUserName)
+			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(DeletedUserName)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/site/account_deletion.templ`, Line: 6, Col: 105}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/site/account_deletion.templ`, Line: 6, Col: 136}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 			if templ_7745c5c3_Err != nil {

@@ -70,8 +70,35 @@ func TestJobDeletesAUserWithManyRows(t *testing.T) {
 		INSERT INTO own_rows (id, owner) SELECT CAST(i AS text), $1 FROM n`, id)
 	sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
 	sitetest.Want(t, "her address", s.Count("users WHERE email = 'ada@example.com'"), 0)
-	for end := time.Now().Add(time.Minute); s.Count("users WHERE id = '"+id+"'") > 0 && time.Now().Before(end); {
-		time.Sleep(20 * time.Millisecond)
-	}
+	s.waitForNone("users WHERE id = '" + id + "'")
 	sitetest.Want(t, "rows", s.Count("own_rows"), 1)
+}
+
+func TestJobReplacesAUserWhomManyRowsName(t *testing.T) {
+	t.Parallel()
+	s, ada := openSiteWithOwnRows(t)
+	id := s.idOfUser("ada")
+	const numbers = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $3) `
+	s.Exec(numbers+`INSERT INTO own_rows SELECT CAST(i AS text), $1, $2 FROM n`, s.idOfUser("ben"), id, 2*rowsPerErasure)
+	s.Exec(numbers+`INSERT INTO deleted_rows (id, created, table_name, row_id, user_id, deletion, title, content)
+		SELECT CAST(i AS text), 9e18, 'shifts', 'r', '', 'd', $1, $2 FROM n`,
+		`Ada "A."`, `{"title":{"text":"Ada \"A.\"","id":"`+id+`"}}`, 2*documentsPerErasure+1)
+
+	sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
+	sitetest.Want(t, "rows with her name", s.Count(`own_rows JOIN users u ON u.id = "Helper" WHERE u.name <> 'A former user'`), 0)
+	s.waitForNone("users WHERE id = '" + id + "'")
+	sitetest.Want(t, "his rows", s.Count(`own_rows WHERE "Helper" IS NOT NULL`), 2*rowsPerErasure+1)
+	sitetest.Want(t, "ben and one placeholder", s.Count("users"), 2)
+	s.waitForNone(`deleted_rows, users u
+		WHERE u.disabled AND (title <> u.name OR content <> '{"title":{"text":"A former user","id":"' || u.id || '"}}')`)
+}
+
+// waitForNone waits until a job has deleted or changed some rows.
+func (s site) waitForNone(rows string) {
+	s.t.Helper()
+	for end := time.Now().Add(2 * time.Minute); s.Count(rows) > 0; time.Sleep(20 * time.Millisecond) {
+		if time.Now().After(end) {
+			s.t.Fatalf("there are still %d of %s", s.Count(rows), rows)
+		}
+	}
 }

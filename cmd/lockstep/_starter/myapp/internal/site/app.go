@@ -83,11 +83,10 @@ func (a *App) runtimeConfig() runtime.Config {
 		SendSiteInvitation.By(a.sendSiteInvitation),
 		SendEmailChangeLink.By(a.sendEmailChangeLink),
 		SendEmailChangeNotice.By(a.sendEmailChangeNotice),
-		EraseUserHistory.By(a.eraseUserHistory),
 		EndPages.By(a.endPages),
 		DeleteExpired.By(a.deleteExpired),
 	}
-	jobs = append(jobs, a.tables.Jobs()...)
+	jobs = slices.Concat(jobs, a.erasureJobs(), a.tables.Jobs())
 	for _, f := range a.features {
 		types = append(types, f.Types...)
 		rules = append(rules, f.Rules...)
