@@ -18,5 +18,6 @@ ENV PORT=8080
 EXPOSE 8080
 # The program listens once it has migrated. /healthz would fail with the database, and proxies such as Traefik then drop the site.
 HEALTHCHECK --interval=5s --start-period=10m CMD nc -z 127.0.0.1 "$PORT"
+# A deployed site needs BASE_URL, REGISTRATION, SMTP_URL and MAIL_FROM, see README.md.
 # Run it with --stop-timeout 40. Docker's default of 10 seconds can cut off requests and jobs.
 ENTRYPOINT ["/bin/app"]

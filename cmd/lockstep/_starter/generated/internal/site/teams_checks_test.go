@@ -116,7 +116,7 @@ func TestTeamInvitationCannotBeAbused(t *testing.T) {
 	sitetest.Want(t, "a member sees it", strings.Contains(s.Download(ben, acmePage), "cy@example.com"), false)
 
 	s.Join("cy", "acme", "owner")
-	sitetest.Want(t, "accept", s.Post(cy, "/teams/acme/invitation/accept", `{}`), http.StatusOK)
+	sitetest.Want(t, "accept", s.Post(cy, "/teams/acme/invitation/accept", `{}`), http.StatusUnprocessableEntity)
 	sitetest.Want(t, "owners", s.Count(`memberships WHERE role = 'owner'`), 2)
 }
 
@@ -310,4 +310,25 @@ func TestTeamsUsersAndSessionsAreReadTogether(t *testing.T) {
 	sessions, err := s.db.findSessions(t.Context(), []string{"ended", "valid", "unknown"})
 	sitetest.Must(t, err)
 	sitetest.Want(t, "only the valid session", len(sessions) == 1 && sessions["valid"], true)
+}
+
+func TestDisablingTheOnlyOwnerOfATeamWarns(t *testing.T) {
+	address := sitetest.EmptyDatabase(t)
+	s := openSiteOn(t, address)
+	s.User("ada")
+	s.User("ben")
+	s.Join("ada", "acme", "owner")
+	s.Join("ben", "acme", "member")
+	s.Join("ada", "beta", "owner")
+	s.Join("ben", "beta", "owner")
+	for _, c := range []struct{ line, teams string }{{"disable ada@example.com", "acme"}, {"disable ben@example.com", "beta"}, {"enable ben@example.com", ""}} {
+		out, code := runCommand(t, address, c.line)
+		var warned string
+		for line := range strings.Lines(out) {
+			if _, team, _ := strings.Cut(line, " team="); strings.Contains(line, "WARN all owners of a team are disabled") {
+				warned += strings.TrimSpace(team)
+			}
+		}
+		sitetest.Want(t, c.line, fmt.Sprint(code, " ", warned), "0 "+c.teams)
+	}
 }

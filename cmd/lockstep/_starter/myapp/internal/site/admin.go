@@ -128,5 +128,13 @@ func (a *App) setDisabled(ctx context.Context, email string, isDisabled bool) er
 		return err
 	}
 	slog.Info("changed whether a user is disabled", "user", id, "disabled", isDisabled)
+	for _, f := range a.features {
+		if f.afterUserDisabled == nil || !isDisabled {
+			continue
+		}
+		if err := f.afterUserDisabled(ctx, a.db, id); err != nil {
+			return fmt.Errorf("the user is disabled, but the check of the consequences has failed: %w", err)
+		}
+	}
 	return nil
 }

@@ -69,7 +69,7 @@ func loadConfig(getenv func(string) string) (config, error) {
 	if err != nil {
 		return config{}, err
 	}
-	cfg.registration, err = loadRegistrationPolicy(getenv)
+	cfg.registration, err = loadRegistrationPolicy(getenv, cfg.development)
 	if err != nil {
 		return config{}, err
 	}

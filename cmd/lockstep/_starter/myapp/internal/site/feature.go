@@ -31,7 +31,7 @@ type Feature struct {
 	PublicRoutes         func(*App, chi.Router) // for all visitors, signed in or not
 	RoutesWithoutSession func(*App, chi.Router) // for programs, as with a webhook; the handler has no user, and must check the sender
 
-	invites func(ctx context.Context, tx *sql.Tx, email string) (bool, error) // reports whether it has asked an address to register
+	invites func(ctx context.Context, tx *sql.Tx, email string) (inviterRank, error) // returns who has invited an address
 
 	JobContext func(*App, context.Context) context.Context // gives the job of an import what Middleware gives a request, for the rules
 
@@ -39,6 +39,8 @@ type Feature struct {
 	// refuses the deletion with actors.Reject.
 	BeforeUserDeletion func(*App, context.Context, *sql.Tx) error
 	userDeletionNote   string // tells the user beforehand what BeforeUserDeletion does
+
+	afterUserDisabled func(ctx context.Context, db table.Querier, userID string) error // logs what the operator has to do next
 
 	checkAtStart func(*App, context.Context) error // runs after the migrations; its error stops the server
 }

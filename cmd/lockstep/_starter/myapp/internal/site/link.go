@@ -135,7 +135,7 @@ func (a *App) requestLink(r *http.Request, tx *sql.Tx, purpose, email string) er
 // linkLimit returns the limit of a network address. Invited people have one of their own, because a whole office registers in one morning.
 // It must not depend on whether they have an account, which their inviter could then find out.
 func (a *App) linkLimit(ctx context.Context, tx *sql.Tx, address, email string) (limit, error) {
-	if isInvited, err := a.hasInvitation(ctx, tx, email); isInvited || err != nil {
+	if inviter, err := a.inviterOf(ctx, tx, email); inviter != noInviter || err != nil {
 		return limit{name: "invited links by address", key: address, attempts: 1000, window: 24 * time.Hour}, err
 	}
 	return limit{name: "links by address", key: address, attempts: 30}, nil

@@ -22,15 +22,21 @@ const siteInvitationLifetime = 7 * 24 * time.Hour // siteInvitationText and invi
 
 // registrationPolicy is the setting REGISTRATION. Its zero value lets anyone register.
 type registrationPolicy struct {
-	isClosed bool     // only invited people can register, and those with an address at one of the domains
+	isClosed bool     // only people whom an admin has invited can register, and those with an address at one of the domains
 	domains  []string // as normalizeEmail spells them
 }
 
 // SendSiteInvitation mails the invitation of "admin invite". It is a job, because a command has no mail server.
 var SendSiteInvitation = actors.Job[Recipient]("send_site_invitation")
 
-func loadRegistrationPolicy(getenv func(string) string) (registrationPolicy, error) {
+const registrationChoices = `"open" for anyone, "invitation" for those whom an admin invites, or domains such as "example.com example.org"`
+
+// loadRegistrationPolicy has a default only in development, because a user can change all shared rows.
+func loadRegistrationPolicy(getenv func(string) string, development bool) (registrationPolicy, error) {
 	setting := strings.Trim(getenv("REGISTRATION"), " \t\r\n\"'") // docker run --env-file keeps quotes
+	if setting == "" && !development {
+		return registrationPolicy{}, errors.New("REGISTRATION is not set: say who can register, with " + registrationChoices)
+	}
 	switch strings.ToLower(setting) {
 	case "", "open":
 		return registrationPolicy{}, nil
@@ -42,7 +48,7 @@ func loadRegistrationPolicy(getenv func(string) string) (registrationPolicy, err
 		policy.domains = append(policy.domains, domainOfEmail(normalizeEmail("someone@"+typed)))
 	}
 	if len(policy.domains) == 0 || slices.Contains(policy.domains, "") {
-		return registrationPolicy{}, fmt.Errorf(`REGISTRATION is %q, and must be "open", "invitation", or domains such as "example.com example.org"`, setting)
+		return registrationPolicy{}, fmt.Errorf("REGISTRATION is %q, and must be %s", setting, registrationChoices)
 	}
 	return policy, nil
 }
@@ -81,25 +87,42 @@ func (a *App) mayRegister(ctx context.Context, tx *sql.Tx, email string) (bool, 
 	if policy := a.config.registration; !policy.isClosed || policy.hasDomainOf(email) {
 		return true, nil
 	}
-	return a.hasInvitation(ctx, tx, email)
+	inviter, err := a.inviterOf(ctx, tx, email)
+	return inviter == adminInviter, err
 }
 
-// hasInvitation reports whether an operator or a feature, such as teams, has asked an address to register.
-func (a *App) hasInvitation(ctx context.Context, tx *sql.Tx, email string) (bool, error) {
+// inviterRank says who has sent the open invitations of an address. Any user can create a team and invite to it, so only the invitation
+// of an admin or an operator opens a closed site.
+type inviterRank int
+
+const (
+	noInviter inviterRank = iota
+	userInviter
+	adminInviter
+)
+
+// inviterOf returns the highest rank among those who have invited an address, with "admin invite" or in a feature such as teams.
+func (a *App) inviterOf(ctx context.Context, tx *sql.Tx, email string) (inviterRank, error) {
 	const find = `SELECT count(*) > 0 FROM users WHERE email = $1 AND invited_until > $2`
 	var isInvited bool
-	if err := tx.QueryRowContext(ctx, find, email, time.Now().Unix()).Scan(&isInvited); isInvited || err != nil {
-		return isInvited, err
+	if err := tx.QueryRowContext(ctx, find, email, time.Now().Unix()).Scan(&isInvited); err != nil {
+		return noInviter, err
 	}
+	if isInvited {
+		return adminInviter, nil
+	}
+	highest := noInviter
 	for _, f := range a.features {
 		if f.invites == nil {
 			continue
 		}
-		if isInvited, err := f.invites(ctx, tx, email); isInvited || err != nil {
-			return isInvited, err
+		inviter, err := f.invites(ctx, tx, email)
+		if err != nil {
+			return noInviter, err
 		}
+		highest = max(highest, inviter)
 	}
-	return false, nil
+	return highest, nil
 }
 
 // inviteUser lets an address register for a week. Its account exists at once, without a password, so "admin grant" can follow.

@@ -13,7 +13,7 @@ import (
 
 // withRegistration is the setting REGISTRATION, for openSiteOn.
 func withRegistration(t *testing.T, setting string) func(*config) {
-	policy, err := loadRegistrationPolicy(func(string) string { return setting })
+	policy, err := loadRegistrationPolicy(func(string) string { return setting }, true)
 	sitetest.Must(t, err)
 	return func(cfg *config) { cfg.registration = policy }
 }
@@ -36,12 +36,12 @@ func TestRegistrationSettingIsOpenInvitationOrDomains(t *testing.T) {
 		`"Invitation"`:                 "{true []}",
 		"Example.com, bücher.example ": "{true [example.com xn--bcher-kva.example]}",
 	} {
-		policy, err := loadRegistrationPolicy(func(string) string { return setting })
+		policy, err := loadRegistrationPolicy(func(string) string { return setting }, true)
 		sitetest.Must(t, err)
 		sitetest.Want(t, setting, fmt.Sprint(policy), want)
 	}
-	for _, setting := range []string{"closed", ",", "invitation example.com", "ada@example.com", "*.example.com", "https://example.com", ".example.com"} {
-		_, err := loadRegistrationPolicy(func(string) string { return setting })
+	for _, setting := range []string{"", `""`, "closed", ",", "invitation example.com", "ada@example.com", "*.example.com", "https://example.com", ".example.com"} {
+		_, err := loadRegistrationPolicy(func(string) string { return setting }, false)
 		sitetest.Want(t, setting+" is refused", strings.HasPrefix(fmt.Sprint(err), "REGISTRATION is"), true)
 	}
 }
@@ -51,7 +51,7 @@ func TestOnlyAddressesAtTheDomainsRegister(t *testing.T) {
 	s := openSiteOn(t, "", withRegistration(t, "example.com"))
 	s.User("ada")
 	sitetest.Want(t, "note", s.Visitor().Get("/register").Text(".note"),
-		"To register, you need an address at example.com, or an invitation. Other addresses get no link.")
+		"To register, you need an address at example.com, or an invitation from an admin of this site. Other addresses get no link.")
 	answer := s.requestLink("/register", "ada@example.com").Text("main")
 	for _, email := range []string{"eve@example.org", "eve@sub.example.com", "eve@notexample.com", "example.com@example.org"} {
 		sitetest.Want(t, "answer for "+email, s.requestLink("/register", email).Text("main"), answer)

@@ -1,7 +1,7 @@
 package site
 
 import (
-	"net/http"
+	"strings"
 	"sync"
 	"testing"
 
@@ -16,9 +16,12 @@ func TestOnlyOwnerOfATeamCannotDeleteTheirAccount(t *testing.T) {
 		"Nothing was deleted, because you are the only owner of “acme” and “alone”. Under Members, make another member an owner, or delete the team.")
 
 	s.Join("ben", "acme", "owner")
+	s.Post(ada, acmePage, `{"email": "cy@example.com"}`)
+	sitetest.Want(t, "the page warns", strings.Contains(ada.Load("/account/delete").Text("main"), "withdraws the open invitations"), true)
 	ada.Get("/teams/alone"+membershipsPath).Form("#delete-team form").Fill("confirmation", "alone").Submit()
 	sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
 	sitetest.Want(t, "users", s.Count("users"), 1)
+	sitetest.Want(t, "invitations", s.Count("invitations"), 0)
 	sitetest.Want(t, "owners", s.Count("memberships WHERE team_id = 'acme' AND role = 'owner'"), 1)
 }
 
@@ -41,26 +44,6 @@ func TestTeamKeepsAnOwnerIfAllGoAtOnce(t *testing.T) {
 	}
 	all.Wait()
 	sitetest.Want(t, "owners", s.Count("memberships WHERE team_id = 'acme'"), 1)
-}
-
-func TestInvitationOfATeamOpensAClosedSiteUnlessItsSenderIsDisabled(t *testing.T) {
-	t.Parallel()
-	s := openSiteOn(t, "", withRegistration(t, "example.com"))
-	ada := s.User("ada")
-	s.Join("ada", "acme", "owner")
-	sitetest.Want(t, "invitation", s.Post(ada, acmePage, `{"email": "guest@example.org"}`), http.StatusOK)
-	s.NextMail()
-	s.requestLink("/register", "guest@example.org")
-	link := s.NextLink()
-
-	sitetest.Must(t, s.setDisabled(t.Context(), "ada@example.com", true))
-	sitetest.Want(t, "link", s.Visitor().Get(link).Text("h1"), "This link has expired")
-
-	sitetest.Must(t, s.setDisabled(t.Context(), "ada@example.com", false))
-	page := s.Visitor().Get(link)
-	page.Form("main form").Fill("name", "Guest").Fill("password", password).Submit()
-	page.Form(`form[action$="/accept"]`).Submit()
-	sitetest.Want(t, "switcher", page.Text(".team-switcher button"), "acme")
 }
 
 func TestDisabledOwnerDoesNotCountAsAnotherOne(t *testing.T) {

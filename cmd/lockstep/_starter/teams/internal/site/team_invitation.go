@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -50,6 +51,8 @@ type ReceivedInvitation struct {
 	TeamName string `db:"name"`
 	Sender   string `db:"email"` // a confirmed address, because anyone can choose any name
 	Role     string `db:"role"`
+
+	IsFromAdmin bool `db:"admin" json:"-"`
 }
 
 var (
@@ -68,15 +71,21 @@ func init() {
 
 func listReceivedInvitations(ctx context.Context, db table.Querier, email string) ([]ReceivedInvitation, error) {
 	const list = `
-		SELECT team_id, t.name, u.email, invitations.role
+		SELECT team_id, t.name, u.email, u.admin, invitations.role
 		FROM invitations JOIN teams t ON t.id = team_id JOIN users u ON u.id = sender_id -- all teams
 		WHERE invitations.email = $1 AND expires > $2 AND ` + senderIsTeamOwner + ` ORDER BY expires, team_id`
 	return table.ReadAll[ReceivedInvitation](ctx, db, list, email, time.Now().Unix())
 }
 
-func isInvitedToTeam(ctx context.Context, tx *sql.Tx, email string) (bool, error) {
+func inviterToTeam(ctx context.Context, tx *sql.Tx, email string) (inviterRank, error) {
 	received, err := listReceivedInvitations(ctx, tx, email)
-	return len(received) > 0, err
+	switch {
+	case slices.ContainsFunc(received, func(in ReceivedInvitation) bool { return in.IsFromAdmin }):
+		return adminInviter, err
+	case len(received) > 0:
+		return userInviter, err
+	}
+	return noInviter, err
 }
 
 // addInvitation renews an invitation that exists, with the new role, and sends its e-mail again.
@@ -139,10 +148,22 @@ const invitationText = `%s has invited you to a team. Open this link within a we
 
 %s/teams
 
-Sign in there as %s. If you have no account yet, register with that address.
+Sign in there as %s. %s
 
 If you do not know the sender, you can ignore this e-mail.
 `
+
+// adviceWithoutAccount tells an invited person how to get an account.
+func (a *App) adviceWithoutAccount(ctx context.Context, email string) (advice string, err error) {
+	err = a.db.transact(ctx, func(tx *sql.Tx) error {
+		isAllowed, err := a.mayRegister(ctx, tx, email)
+		if advice = "If you have no account yet, register with that address."; !isAllowed {
+			advice = "If you have no account yet, an admin of the site must invite you first: ask the sender to arrange that."
+		}
+		return err
+	})
+	return advice, err
+}
 
 // sendInvitation sends nothing if the invitation has ended while the job waited.
 func (a *App) sendInvitation(ctx context.Context, job actors.JobCall[InvitationKey]) error {
@@ -152,7 +173,11 @@ func (a *App) sendInvitation(ctx context.Context, job actors.JobCall[InvitationK
 	}
 	for _, in := range received {
 		if in.Team == job.In.Team {
-			body := fmt.Sprintf(invitationText, in.Sender, a.config.baseURL, job.In.Email)
+			advice, err := a.adviceWithoutAccount(ctx, job.In.Email)
+			if err != nil {
+				return fmt.Errorf("find out whether the address may register: %w", err)
+			}
+			body := fmt.Sprintf(invitationText, in.Sender, a.config.baseURL, job.In.Email, advice)
 			return a.config.mailer.send(ctx, message{to: job.In.Email, subject: "An invitation to a team on " + appName, body: body})
 		}
 	}
@@ -168,6 +193,15 @@ func acceptInvitation(r *http.Request, tx *sql.Tx, _ actors.None) (TeamID, error
 	}
 	if err != nil {
 		return "", err
+	}
+	// A user who has changed to the invited address can be in the team already. Only Members demotes an owner, where the team keeps one.
+	joined, err := readTeam(ctx, tx, team)
+	if err != nil {
+		return "", err
+	}
+	if joined.Role == RoleOwner && taken.role != RoleOwner {
+		return "", actors.Reject("is_owner", "You are an owner of this team already, and this invitation has another role. "+
+			"Decline it, or change your role under Members.")
 	}
 	if err := refundAttempt(ctx, tx, []limit{invitationsOfSender(taken.senderID)}); err != nil {
 		return "", err

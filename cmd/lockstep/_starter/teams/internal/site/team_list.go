@@ -70,10 +70,11 @@ func teamFeature() Feature {
 		Middleware: func(a *App) func(http.Handler) http.Handler { return a.provideTeams },
 		JobContext: func(a *App, ctx context.Context) context.Context { return a.withTeamAccess(ctx, Team{}) },
 		Sidebar:    teamSwitcher(),
-		invites:    isInvitedToTeam,
+		invites:    inviterToTeam,
 
 		BeforeUserDeletion: (*App).leaveAllTeams,
 		userDeletionNote:   teamDepartureNote,
+		afterUserDisabled:  warnOfTeamsWithoutOwner,
 
 		checkAtStart: (*App).requireKnownRoles,
 	}
@@ -91,6 +92,7 @@ func (a *App) teamRoutes(r chi.Router) {
 	r.Post("/teams/{team}/invitation/accept", web.Write(a.live, AcceptInvitation, loggedTeamEntry("accept_invitation", acceptInvitation), web.Answer{
 		NextFrom: toTeam,
 		Flash:    "You have joined the team.",
+		Again:    web.Show(teamsPage),
 	}))
 	decline := loggedInTeam("decline_invitation", declineInvitation)
 	r.Post("/teams/{team}/invitation/decline", web.WriteCommand(a.live, DeclineInvitation, decline, web.Answer{

@@ -152,9 +152,11 @@ func listMemberships(ctx context.Context, tx *sql.Tx, team TeamID) (MembershipOv
 	return MembershipOverview{Team: team, TeamName: name, Members: members, Invited: invited}, err
 }
 
-// insertMembership adds the signed-in user to a team. A user who is a member already keeps their role.
+// insertMembership adds the signed-in user to a team. A user who is in it already gets the role.
 func insertMembership(ctx context.Context, tx *sql.Tx, team TeamID, role string) error {
-	const insert = `INSERT INTO memberships (team_id, user_id, created, role) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING`
+	const insert = `
+		INSERT INTO memberships (team_id, user_id, created, role) VALUES ($1, $2, $3, $4)
+		ON CONFLICT (team_id, user_id) DO UPDATE SET role = excluded.role`
 	_, err := tx.ExecContext(ctx, insert, team, UserOf(ctx).ID, time.Now().UnixMicro(), role)
 	return err
 }
