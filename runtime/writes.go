@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 )
 
-// This file has what web.Write needs of a runtime.
+// This file has what web.Write and package table need of a runtime.
 
 // keepForever is how long the key of a write is kept if messages are kept Forever.
 const keepForever = 200 * 365 * 24 * time.Hour
@@ -27,6 +27,11 @@ func (rt engine) CheckTx(tx reflect.Type) error {
 		return fmt.Errorf("its function takes a %v, which %s does not provide: take one of %v, or an interface that it implements", tx, rt.store.Dialect(), types)
 	}
 	return nil
+}
+
+// Installation returns store.Traits.Installation, which tells the database from that of another application.
+func (rt engine) Installation() string {
+	return rt.store.Traits().Installation
 }
 
 // WriteRows changes the application's tables at most once for a key, as store.RowsWrite describes. No policy is asked. For a request, use

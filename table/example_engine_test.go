@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -240,9 +241,10 @@ func ExampleNewEngine() {
 	}
 	export := httptest.NewRecorder()
 	g.handler.ServeHTTP(export, httptest.NewRequest("GET", "/plants.csv?q=rose&sort=name", nil))
-	fmt.Print(strings.NewReplacer("\uFEFF", "", "\r", "").Replace(export.Body.String()))
+	file := strings.NewReplacer("\uFEFF", "", "\r", "").Replace(export.Body.String())
+	fmt.Print(regexp.MustCompile(`row_\w+`).ReplaceAllString(file, "row_…")) // with these marks, an import updates the rows
 	// Output:
-	// Name,Height
-	// Rose,1200
-	// Rosé wine grape,1200
+	// Name,Height,Row mark
+	// Rose,1200,row_…
+	// Rosé wine grape,1200,row_…
 }

@@ -17,21 +17,28 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-// export returns the handler of a list's file. The function rowsOf returns the id of a request's result in the live query, and its rows.
-func (e *Engine) export(live *web.Live, list actors.AnyType, rowsOf func(*http.Request) (string, *rows.Query, error)) http.HandlerFunc {
+// exported is what a request for a list's file selects.
+type exported struct {
+	id    string // of its result in the live query
+	query *rows.Query
+	marks rows.ExtraColumn // or nil
+}
+
+// export returns the handler of a list's file.
+func (e *Engine) export(live *web.Live, list actors.AnyType, rowsOf func(*http.Request) (exported, error)) http.HandlerFunc {
 	name := list.Definition().Name
 	write := func(r *http.Request, file io.Writer) error {
-		id, q, err := rowsOf(r)
+		of, err := rowsOf(r)
 		if err != nil {
 			return err
 		}
 		ctx := r.Context()
 		return e.exports.Run(ctx, e.userOf(ctx), func() error {
 			// The user may have lost the right while the export waited.
-			if err := e.host.Runtime().MayQuery(ctx, actors.Request{Type: name, ID: id, Operation: actors.SnapshotOp}); err != nil {
+			if err := e.host.Runtime().MayQuery(ctx, actors.Request{Type: name, ID: of.id, Operation: actors.SnapshotOp}); err != nil {
 				return err
 			}
-			if err := q.WriteCSV(ctx, e.cfg.DB, file); err != nil {
+			if err := of.query.WriteCSV(ctx, e.cfg.DB, file, of.marks); err != nil {
 				return fmt.Errorf("export %s: %w", name, err)
 			}
 			return nil

@@ -26,7 +26,7 @@ func TestExportHasAllPagesWithTheSearchAndTheOrderOfItsList(t *testing.T) {
 		s.addItems()
 		s.exec(`UPDATE items SET team_id = 'beta' WHERE stock = 30; UPDATE items SET name = 'Other' WHERE stock = 1`)
 		answer, file := s.request(s.ada, http.MethodGet, acme+"/items.csv?q=item&sort=price&page=2", "")
-		lines := strings.Split(file, "\r\n")
+		lines := strings.Split(withoutMarks(file), "\r\n")
 		want(t, "rows", len(lines)-2, 28)
 		want(t, "first row", lines[1], "Item 02,2.00,2,draft,Note 02,2026-01-30 09:05:00,Tea")
 		want(t, "type", answer.Header.Get("Content-Type"), "text/csv; charset=utf-8")

@@ -35,7 +35,7 @@ func TestFiltersNarrowAList(t *testing.T) {
 		}
 		want(t, "a technician's own", h.subjects("dee", "assignee_id=me"), "Smell")
 		want(t, "another technician's", h.subjects("dee", "assignee_id=ben"), "")
-		want(t, "export", h.download(h.ada, ticketList+".csv?topic_ids=gas"), bom+"Subject,Topics\r\nSmell,Gas\r\n")
+		want(t, "export", withoutMarks(h.download(h.ada, ticketList+".csv?topic_ids=gas")), bom+"Subject,Topics\r\nSmell,Gas\r\n")
 	})
 }
 
@@ -84,7 +84,7 @@ func TestOwnFilterCanHaveTheNamesOfTheState(t *testing.T) {
 		r := h.requestBy("ada", "status=open&from=2027-01-01")
 		state := h.tickets.StateOf(r)
 		want(t, "address", state.URL(""), "?status=open")
-		export := h.download(h.ada, acme+"/period.csv?status=open&from=Leak")
+		export := withoutMarks(h.download(h.ada, acme+"/period.csv?status=open&from=Leak"))
 		want(t, "export", export, bom+"Subject,Topics\r\nNoise,\r\n")
 	}, func(h *helpdesk, p *program) {
 		list := table.NewList("period", h.tickets, func(f period) table.Query[ticket] {

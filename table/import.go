@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/csvimport"
 	"github.com/lockstep-go/lockstep/table/internal/importer"
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -24,6 +25,7 @@ type Import interface {
 	Under(parameter, field string) Import
 
 	list() *importpage.List
+	isInto(t *untypedTable) bool
 }
 
 // NewImport defines an import. Its name is like that of a live query, and is stored with each uploaded file. Its pages show the label as
@@ -48,7 +50,8 @@ type ImportRight[S ~string] struct {
 	may   scopeRule
 }
 
-// MayUpdate decides who can let an import change stored rows, which it finds by a unique field. Give it the rule of the table's edit form.
+// MayUpdate decides who can let an import change stored rows, which it finds by the marks of an export or by a unique field. Give it the
+// rule of the table's edit form.
 func MayUpdate[S ~string](may func(ctx context.Context, scope S) error) ImportRight[S] {
 	return ImportRight[S]{csvimport.MayUpdate, ruleWithoutType(may)}
 }
@@ -65,7 +68,7 @@ func newImport(name, label string, t *untypedTable, may scopeRule, decode import
 	query := livequery.New("csv_import_of_"+name, csvimport.ReadView)
 	follow(query, reads{"csv_imports": "", "csv_import_parts": "", "csv_import_pieces": "", "csv_import_problems": ""}, t.scope)
 	query.Key("csv_imports", "user_id").Key("csv_import_parts", "import_id").Key("csv_import_pieces", "import_id").Key("csv_import_problems", "import_id")
-	return listImport{importpage.NewList(importpage.List{
+	return listImport{t, importpage.NewList(importpage.List{
 		Name: name, Label: label, Query: query, May: may, ScopeOf: t.scopeOf,
 		Rights: map[csvimport.Right]func(context.Context, string) error{},
 		Rows:   func(scope string) *importer.Importer { return importer.New(t.In(scope), decode) },
@@ -77,10 +80,13 @@ func newImport(name, label string, t *untypedTable, may scopeRule, decode import
 
 // listImport implements Import.
 type listImport struct {
+	table *untypedTable
 	pages *importpage.List
 }
 
 func (i listImport) list() *importpage.List { return i.pages }
+
+func (i listImport) isInto(t *untypedTable) bool { return i.table == t }
 
 func (i listImport) Under(parameter, field string) Import {
 	if !i.pages.Rows("").IsReference(field) {
@@ -115,6 +121,18 @@ func (e *Engine) MountImport(router Router, live *web.Live, path string, imp Imp
 	}
 }
 
+// marksOf returns the last column for an export of a table's rows in a scope. It returns nil if no import could read such a file.
+func (e *Engine) marksOf(t *untypedTable, scope string) rows.ExtraColumn {
+	for _, imp := range e.cfg.Imports {
+		if imp.isInto(t) {
+			into := imp.list().Rows(scope)
+			into.Installation = e.host.Runtime().Installation()
+			return into.Marks()
+		}
+	}
+	return nil
+}
+
 // Rows implements csvimport.Host. It asks the list's rule about the import's user, as that user is now.
 func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *importer.Importer, error) {
 	list := h.cfg.importNamed(ref.Resource)
@@ -131,7 +149,9 @@ func (h *host) Rows(ctx context.Context, ref csvimport.Ref) (context.Context, *i
 	if err != nil {
 		return nil, nil, err
 	}
-	return ctx, list.RowsOfUser(ctx, ref.Scope), nil
+	into := list.RowsOfUser(ctx, ref.Scope)
+	into.Installation = h.Runtime().Installation()
+	return ctx, into, nil
 }
 
 // Allows implements csvimport.Host.

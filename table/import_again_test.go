@@ -193,7 +193,7 @@ func TestUpdateOfAnExportLeavesAReferenceWhoseLabelSeveralRowsHave(t *testing.T)
 	withSite(t, func(t *testing.T, s site) {
 		s.exec(`CREATE UNIQUE INDEX items_name ON items (team_id, name); INSERT INTO categories VALUES ('t1', 'acme', 1, 'Tea'), ('t2', 'acme', 2, 'Tea');
 			INSERT INTO items (id, team_id, created, name, price, stock, status, category_id) VALUES ('a', 'acme', 1, 'Sencha', 100, 1, 'draft', 't2')`)
-		file := strings.Replace(s.download(s.ada, acme+"/items.csv"), "1.00", "2.00", 1) + "Matcha,7,9,draft,,,Tea"
+		file := strings.Replace(s.download(s.ada, acme+"/items.csv"), "1.00", "2.00", 1) + "Matcha,7,9,draft,,,Tea,"
 		page := confirmCSV(chooseStored(uploadCSV(s.ada, acme+"/items", file), "update:name"))
 		want(t, "errors", listedErrors(page), "3 Category")
 		want(t, "rows", s.count(`items WHERE price = 200 AND category_id = 't2'`), 1)

@@ -19,6 +19,7 @@ var (
 	tag               = regexp.MustCompile(`<[^>]*>`)
 	readAttribute     = regexp.MustCompile(` (?:aria-label|data-label|title|placeholder|alt)="([^"]*)"`)
 	encodings         = regexp.MustCompile(`(?s)<select[^>]* name="encoding".*?</select>`) // has their names, and how each reads the file
+	rowMark           = regexp.MustCompile(`row(?:_[a-z2-7]*|…)`)
 	entity            = regexp.MustCompile(`&#?\w+;`)
 )
 
@@ -29,7 +30,7 @@ func readable(page *webtest.Page) string {
 	for _, attribute := range readAttribute.FindAllStringSubmatch(markup, -1) {
 		text += " " + attribute[1]
 	}
-	return entity.ReplaceAllString(text, " ")
+	return entity.ReplaceAllString(rowMark.ReplaceAllString(text, " "), " ")
 }
 
 // tourImport returns what a user reads in each state of an import, by the name of the state. Its files have no Latin letters apart from
@@ -47,7 +48,7 @@ func (s site) tourImport() map[string]string {
 		page.Form(".import form").Attach("file", webtest.File{Name: "файл", Content: []byte(content)}).Submit()
 		return page
 	}
-	head := strings.TrimPrefix(s.download(s.ada, list+".csv"), bom)
+	head := strings.TrimPrefix(withoutMarks(s.download(s.ada, list+".csv")), bom)
 	draft := s.locale.Translate(s.locale.Language, "Draft")
 	right := "Сенча;1.200;3;" + draft + ";;03/04/27;Чай\r\n"
 	file := head + right + strings.Repeat(";?;?;?;;;Кофе\r\n", 6) + "Сенча;1;1;" + draft + ";;;;лишнее\r\n" + head
@@ -90,9 +91,16 @@ func (s site) tourImport() map[string]string {
 	must(s.t, s.perform("import_rows", s.nextStep(page), 13))
 	see("stopped", s.ada.Load(page.URL()))
 	see("recent", s.ada.Load(list+"/import"))
-	read["export"] = strings.ReplaceAll(s.download(s.ada, list+".csv"), ";draft;", ";;") // an export has the stored value of an enum
+	read["export"] = strings.ReplaceAll(withoutMarks(s.download(s.ada, list+".csv")), ";draft;", ";;") // an export has the stored value of an enum
+
+	export := strings.ReplaceAll(s.download(s.ada, list+".csv"), ";draft;", ";"+draft+";")
+	s.exec(`UPDATE items SET stock = 5`)
+	page = see("asking about marks", upload(edited(export, ";4;", ";6;")+lineWith(export, "Сенча")))
+	page.Form("#import form").Fill("copies", "first").Press("#import-check")
+	see("newer values", s.finishImport(s.ada, page))
+	wantPart(s.t, "newer values", read["newer values"], s.locale.Translate(s.locale.Language, "In the file"))
 	must(s.t, insertRow(s.database, s.samples, sample{E: new(true), C: new(1234.5)}))
-	read["export of a checkbox"] = s.download(s.ada, acme+"/samples.csv")
+	read["export of a checkbox"] = withoutMarks(s.download(s.ada, acme+"/samples.csv"))
 	wantPart(s.t, "number in the export", read["export of a checkbox"], `;"1234,5";`)
 	return read
 }

@@ -127,11 +127,13 @@ func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) ac
 // Export returns a handler that sends all pages of the list as a CSV file, with the name of the list. It asks the rule of [List.Readers]
 // about the filter of the request. The download begins when the file is complete. One of more than 1 MiB waits in [os.TempDir].
 //
+// If Config.Imports has an import into the table, the file's last column marks the row of each line, so that the edited file updates them.
+//
 //go:noinline
 func (l *List[F, T, S]) Export(live *web.Live, e *Engine, filterOf func(*http.Request) F) http.HandlerFunc {
-	return e.export(live, l, func(r *http.Request) (string, *rows.Query, error) {
+	return e.export(live, l, func(r *http.Request) (exported, error) {
 		f := filterOf(r)
 		ref := l.With(f)
-		return ref.ID(), l.query(f).query, ref.Check()
+		return exported{ref.ID(), l.query(f).query, e.marksOf(l.table, f.listState().scopeID())}, ref.Check()
 	})
 }

@@ -60,7 +60,7 @@ func readPage(ctx context.Context, tx *sql.Tx, q *rows.Query, number int, into a
 // WriteCSV writes the columns that have the fieldtag export, for a spreadsheet in the scope's language. No cell can run as a formula.
 // It asks no rule, so answer a request with [List.Export].
 func (q Query[T]) WriteCSV(ctx context.Context, db Querier, w io.Writer) error {
-	return q.query.WriteCSV(ctx, db, w)
+	return q.query.WriteCSV(ctx, db, w, nil)
 }
 
 // Page is one page of a list.

@@ -55,7 +55,7 @@ func TestHiddenTagIsKeptAndNotRevealed(t *testing.T) {
 		want(t, "labels", joined(listOf(h.workshop, "ben", h.tickets, "").Rows[0].Topics, labelOf), "Water, cold")
 		want(t, "the boss finds", h.subjects("ada", "q=debt"), "Leak")
 		want(t, "he finds", h.subjects("ben", "q=debt"), "")
-		want(t, "his export", h.download(h.ben, ticketList+".csv"), bom+"Subject,Topics\r\nLeak,\"\"\"Water, cold\"\"\"\r\n")
+		want(t, "his export", withoutMarks(h.download(h.ben, ticketList+".csv")), bom+"Subject,Topics\r\nLeak,\"\"\"Water, cold\"\"\"\r\n")
 
 		must(t, h.setTopics("ada", "leak", "gas", "debt"))
 		want(t, "his history", strings.Contains(historyOf(h.workshop, "ben", h.tickets, h.log, "leak", 1), "Debt"), false)
@@ -108,7 +108,9 @@ func TestImportOfAnExportBringsTagsBackUntilItIsUndone(t *testing.T) {
 		must(t, h.setTopics("ada", "leak", "gas"))
 		must(t, h.setTopics("ada", "noise", "gas"))
 		all := []string{"Leak", "Smell", "Noise"}
-		page := confirmCSV(chooseStored(uploadCSV(h.ada, ticketList, exported), "update:subject"))
+		page := chooseStored(uploadCSV(h.ada, ticketList, exported), "update:subject")
+		want(t, "warning", warningsOf(page), "2 records were changed since the export. 2 rows replace such changes.")
+		confirmCSV(page)
 		want(t, "links", joined(all, h.links), "debt water|gas|")
 		undoCSV(page)
 		want(t, "links after the undo", joined(all, h.links), "gas|gas|gas")

@@ -61,7 +61,7 @@ func TestFieldsThatAreNoValueSurviveAnExportAndAnImport(t *testing.T) {
 		s := shop.serve(t, func(p *program) { addList(p, "trips", trips) })
 		must(t, insertRow(s.database, trips, trip{Fare: 1250, Hours: 2, Latitude: 52.521, Line: "north"}))
 
-		export := s.download(s.ada, acme+"/trips.csv")
+		export := withoutMarks(s.download(s.ada, acme+"/trips.csv"))
 		want(t, "export", export, bom+"Fare;Hours;Latitude;Line;Stops\r\n\"12,50\";2;\"52,521\";north;3\r\n")
 		page := checkCSV(s.ada, acme+"/trips", export+"1;1;1;west;0\r\n")
 		wantPart(t, "counts", page.Text("#import-counts"), "Gleich: 1")

@@ -197,7 +197,7 @@ func TestValuesSurviveAnImportAndAnExportAsCellsAndAsLabels(t *testing.T) {
 			for _, file := range []string{c.file, bom + c.export} {
 				s.exec(`DELETE FROM ` + c.list)
 				want(t, "errors of "+file, listedErrors(confirmCSV(uploadCSV(s.ada, acme+"/"+c.list, file))), "")
-				want(t, "export of "+file, s.download(s.ada, acme+"/"+c.list+".csv"), bom+c.export)
+				want(t, "export of "+file, withoutMarks(s.download(s.ada, acme+"/"+c.list+".csv")), bom+c.export)
 			}
 		}
 		want(t, "stored", s.count(`fees WHERE amount = 123450 AND shelf = 304`), 1)

@@ -34,7 +34,7 @@ func TestConditionHoldsOnEachWayToReadARow(t *testing.T) {
 		}
 		want(t, "search", listOf(w, "ben", w.orders, "q=roof").Total, 0)
 		want(t, "photos", joined(listOf(w, "ben", w.photos, "").Rows, w.photos.Title), "Van|Valve")
-		want(t, "export", w.download(w.ben, acme+"/orders.csv"), bom+"Subject,Assignee\r\nBoiler,Ben\r\n")
+		want(t, "export", withoutMarks(w.download(w.ben, acme+"/orders.csv")), bom+"Subject,Assignee\r\nBoiler,Ben\r\n")
 		want(t, "combobox", w.ben.Get(acme+"/choices/order").Text("#choices"), "Boiler")
 		want(t, "label of an id", w.ben.Get(acme+"/choices/order?id=roof").Text("#choices"), "")
 		want(t, "file", w.status(w.ben, acme+"/orders/row/roof/scan"), http.StatusNotFound)
@@ -60,7 +60,7 @@ func TestOtherTablesRevealNothingOfAHiddenRow(t *testing.T) {
 		want(t, "search of the boss", listOf(w, "ada", w.calls, "q=roof").Total, 1)
 		want(t, "order", joined(listOf(w, "ben", w.calls, "sort=-order").Rows, remarkOf), "First|Second")
 		want(t, "order of the boss", joined(listOf(w, "ada", w.calls, "sort=-order").Rows, remarkOf), "Second|First")
-		want(t, "export", w.download(w.ben, acme+"/calls.csv?sort=-order"), bom+"Remark,Order\r\nFirst,Boiler\r\nSecond,\r\n")
+		want(t, "export", withoutMarks(w.download(w.ben, acme+"/calls.csv?sort=-order")), bom+"Remark,Order\r\nFirst,Boiler\r\nSecond,\r\n")
 		wantPart(t, "line", w.ben.Get(acme+"/orders/row/boiler/").Text("output"), `"category_id":"tea","category":""`)
 	})
 }

@@ -10,6 +10,8 @@ import (
 
 // Traits is what only some databases have. A field is zero if the database lacks that trait.
 type Traits struct {
+	// Installation is the random id that the store's tables got when they were created. A backup keeps it. SQLite and PostgreSQL report it.
+	Installation string
 	// Flushes is how many concurrent flushes give the highest throughput. The caller must not put items of one actor into concurrent flushes.
 	Flushes int
 	// DocumentBytes is the size of the largest document that the database takes, and DocumentSetting the setting that determines it.

@@ -6,6 +6,7 @@ import "github.com/lockstep-go/lockstep/internal/store"
 func (s *engine) Traits() store.Traits {
 	connections := int(s.pool.Config().MaxConns)
 	traits := store.Traits{
+		Installation: s.database,
 		// The server writes one flush while the next is prepared here. Half of the connections are left to others.
 		Flushes: min(3, connections/2),
 		Checks:  []store.Check{{Name: "backups", Find: s.restoreProblems}, {Name: "indexes", Find: s.indexProblems}},

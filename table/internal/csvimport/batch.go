@@ -24,10 +24,10 @@ type batch struct {
 	tx   *sql.Tx
 	next Import
 
-	targets                targets
-	problems               []Problem
-	skipped, changes, kept []csvfile.Row
-	written, rest          []written // the second has the entries of kept
+	targets                       targets
+	problems                      []Problem
+	skipped, changes, newer, kept []csvfile.Row
+	written, rest                 []written // the second has the entries of kept
 }
 
 // skip lists a row with its problems.
@@ -99,6 +99,7 @@ func (r run) saveLists(ctx context.Context, b *batch) error {
 		r.saveProblems(ctx, b.tx, b.problems),
 		extend(skippedList, &b.next.Skipped, b.skipped, len(b.skipped)),
 		extend(changeList, &b.next.Changes, b.changes, len(b.changes)),
+		extend(newerList, &b.next.NewerValues, b.newer, len(b.newer)),
 		saveJSON(ctx, b.tx, r.imp.ID, writtenList(r.imp.Pass+1), b.next.Kept, b.rest, len(b.rest)),
 		extend(keptList, &b.next.Kept, b.kept, len(b.kept)),
 		extend(writtenList(0), &b.next.Written, b.written, len(b.written)),

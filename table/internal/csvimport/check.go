@@ -20,7 +20,7 @@ type Action string
 const (
 	Add    Action = ""
 	Update Action = "update"
-	Pass   Action = "equal" // the row equals a stored one
+	Pass   Action = "equal" // the row equals a stored one, or that has newer values
 	Skip   Action = "skip"  // it has a problem
 )
 
@@ -34,6 +34,8 @@ type verdict struct {
 
 	Untouched []string          `json:"untouched,omitempty"` // fields that it leaves, although the file has their columns
 	Linked    map[string]string `json:"linked,omitempty"`    // the stored content of each reference that Linking sets
+
+	Newer map[string]string `json:"newer,omitempty"` // the stored values that are newer than the row's and stay, for the preview
 }
 
 func readPlan(ctx context.Context, db statement.Querier, imp Import, p piece) (plan, error) {
@@ -48,12 +50,15 @@ func readPlan(ctx context.Context, db statement.Querier, imp Import, p piece) (p
 type finding struct {
 	entry
 	verdict
-	key         rowKey
-	isEqual     bool
-	isUpdatable bool
-	unlinked    string           // see equalRow
-	listed      []actors.Problem // its problems, without those that an earlier row lists
-	changes     []csvfile.Row
+	key            rowKey
+	marking        marking
+	isEqual        bool
+	isUpdatable    bool
+	equalRow       equalRow
+	listed         []actors.Problem // its problems, without those that an earlier row lists
+	changes, newer []csvfile.Row
+
+	isNewerThanExport, isNewerThanImport, isContested, replacesNewer bool
 }
 
 // checkPiece decides what happens to each row of the next piece. It writes nothing to the rows' own table.
@@ -97,12 +102,22 @@ func (r run) findingsOf(ctx context.Context, p piece) ([]finding, error) {
 	if err := readJSON(ctx, r.db, r.imp.ID, equalRows, p.first, &equal); err != nil {
 		return nil, err
 	}
+	var markings map[int]marking
+	if r.imp.usesMarks() {
+		if err := readJSON(ctx, r.db, r.imp.ID, markedRows, p.first, &markings); err != nil {
+			return nil, err
+		}
+	}
 	entries, err := r.decodeRows(ctx, p.rows)
 	findings := make([]finding, len(entries))
 	for i, e := range entries {
+		m := markings[e.Number]
+		if m.Refusal != "" {
+			e.Problems = []actors.Problem{{Code: codeOfCell, Message: m.Refusal}}
+		}
 		at, isEqual := findEqual(equal, p.first+i)
-		if findings[i] = (finding{entry: e, key: r.keyOf(e), isEqual: isEqual}); isEqual && !r.imp.AddsEqual() {
-			findings[i].Action, findings[i].unlinked = Pass, equal[at].Unlinked
+		if findings[i] = (finding{entry: e, marking: m, key: r.keyOf(e, m), isEqual: isEqual}); isEqual && !r.imp.AddsEqual() {
+			findings[i].Action, findings[i].equalRow = Pass, equal[at]
 		}
 	}
 	return findings, err
@@ -134,21 +149,29 @@ func (r run) listLabelsOnce(ctx context.Context, findings []finding, unsaved tar
 
 // count adds a finding to the counts and the lists, and returns its verdict.
 func (r run) count(b *batch, f finding) verdict {
-	if f.isEqual && (len(f.Problems) == 0 || r.imp.AddsEqual()) {
-		b.next.Equal++
+	countIf := func(counts bool, count *int) {
+		if counts {
+			*count++
+		}
 	}
-	if f.isUpdatable {
-		b.next.Updatable++
-	}
+	isLeft := f.isEqual && (len(f.Problems) == 0 || r.imp.AddsEqual())
+	countIf(isLeft && f.newer == nil, &b.next.Equal)
+	countIf(isLeft && f.newer != nil, &b.next.Outdated)
+	countIf(f.isUpdatable, &b.next.Updatable)
+	countIf(f.isNewerThanExport, &b.next.SinceExport)
+	countIf(f.isNewerThanImport, &b.next.SinceImport)
+	countIf(f.isContested, &b.next.Contested)
+	countIf(f.replacesNewer && len(f.Problems) == 0, &b.next.Replacing)
+	b.newer = append(b.newer, f.newer...)
 	switch {
 	case len(f.Problems) > 0:
 		r.skip(b, f.entry, f.listed)
 		return verdict{Action: Skip}
 	case f.Action == Pass:
 		if r.keyField == "" {
-			return verdict{Action: Pass}
+			return verdict{Action: Pass, Newer: f.Newer}
 		}
-		return verdict{Action: Pass, ID: f.ID, Version: f.Version}
+		return verdict{Action: Pass, ID: f.ID, Version: f.Version, Newer: f.Newer}
 	case f.Action == Update:
 		b.next.Changed, b.changes = b.next.Changed+1, append(b.changes, f.changes...)
 	default:

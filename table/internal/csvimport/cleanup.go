@@ -36,11 +36,11 @@ func (k kind) content() content {
 
 // discard deletes the file of an import that has ended. What the user can download or take back stays until the import expires.
 func (e *Engine) discard(ctx context.Context, imp Import) error {
-	unneeded := []content{fileBytes.content(), equalRows.content(), rowKeys.content(), plans.content(), allPieces, allTargets}
+	unneeded := []content{fileBytes.content(), equalRows.content(), rowKeys.content(), plans.content(), markedRows.content(), allPieces, allTargets}
 	if err := e.deleteAll(ctx, imp, unneeded...); err != nil || imp.State != Expired {
 		return err
 	}
-	lists := []content{allProblems, skippedList.content(), changeList.content(), keptList.content()}
+	lists := []content{allProblems, skippedList.content(), changeList.content(), newerList.content(), keptList.content()}
 	for pass := range imp.Pass + 2 {
 		lists = append(lists, writtenList(pass).content())
 	}

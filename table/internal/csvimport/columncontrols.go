@@ -246,6 +246,8 @@ func (imp Import) Remark(index int, into *importer.Importer, fields []importer.F
 	isSame := func(name string) bool { return caseless(name) == caseless(column.Head) }
 	f, isMatched := findField(imp.withKeys(fields), imp.Fields[index])
 	switch {
+	case index == imp.MarkColumn():
+		return l.Say(textMarks)
 	case f.HasKeys:
 		return l.Say(textReadAsKeys)
 	case isMatched && f.IsDay && column.Dates.HasTimes:

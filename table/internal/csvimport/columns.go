@@ -52,6 +52,8 @@ func (c *Column) observe(d *csvfile.Dialect, cell string) {
 	cell = unwrap(d, cell)
 	if len(c.Samples) < maxSamples && !slices.Contains(c.Samples, shown(cell)) {
 		c.Samples = append(c.Samples, shown(cell))
+	} else if importer.LooksLikeMark(cell) && !c.hasMarks() { // the first rows can have notes in place of their marks
+		c.Samples[len(c.Samples)-1] = shown(cell)
 	}
 	if word := strings.TrimSpace(cell); (word == "NULL" || word == `\N`) && !slices.Contains(c.Nulls, word) {
 		c.Nulls = append(c.Nulls, word)
@@ -102,12 +104,13 @@ func cutAfter(text string, length int) string {
 type heads struct {
 	fields   []importer.Field
 	exported []string
+	ofMarks  string
 	known    map[string]bool // all names in all spellings
 }
 
 func headsOf(into *importer.Importer) heads {
-	h := heads{fields: into.Fields(), exported: into.Exported(), known: map[string]bool{}}
-	names := slices.Clone(h.exported)
+	h := heads{fields: into.Fields(), exported: into.Exported(), ofMarks: into.Locale.Say(importer.TextMarkHead), known: map[string]bool{}}
+	names := append(slices.Clone(h.exported), h.ofMarks)
 	for _, f := range h.fields {
 		names = append(names, f.Label, f.EnglishLabel, f.Name, f.Column)
 	}
@@ -155,6 +158,9 @@ func isNamed(f importer.Field, head string, spell func(string) string) bool {
 func (h heads) match(columns []Column) []string {
 	matched := make([]string, len(columns))
 	isSettled := make([]bool, len(columns))
+	for i, column := range columns { // a field can have the same label
+		isSettled[i] = column.Head == h.ofMarks && column.hasMarks()
+	}
 	open := slices.Clone(h.fields)
 	for _, spell := range spellings {
 		for rank := range 2 {

@@ -18,6 +18,7 @@ const (
 	controlOmit      = "omit"
 	controlShort     = "short"
 	controlStored    = "stored"
+	controlCopies    = "copies"
 )
 
 const (
@@ -25,9 +26,10 @@ const (
 	answerLeave = "leave"
 	noHead      = "none"
 
-	skipEqual = "skip"
-	addAll    = "add"
-	updateBy  = "update:" // the name of a field follows
+	skipEqual    = "skip"
+	addAll       = "add"
+	replaceNewer = "replace"
+	updateBy     = "update:" // the name of a field follows
 )
 
 // separatorValues are for a form, which would trim a tab.
@@ -110,7 +112,7 @@ func (imp Import) Controls(into *importer.Importer) (c Controls) {
 		if c.File = withoutUnneeded(encoding, r.separatorControl(), head); head.Question != "" {
 			return c
 		}
-		c.File = append(c.File, withoutUnneeded(r.lastControl(), r.omitControl(), r.shortControl())...)
+		c.File = append(c.File, withoutUnneeded(r.lastControl(), r.omitControl(), r.shortControl(), r.copiesControl())...)
 	}
 	if imp.Refusal != "" {
 		return c
@@ -223,6 +225,15 @@ func (r reader) storedControl() Control {
 	c := Control{Name: controlStored, Label: r.say(textStoredRows), Value: skipEqual, Options: []Option{
 		{skipEqual, r.say(textSkipEqual), r.say(textSkipEqualDetail)}, {addAll, r.say(textAddAll), r.say(textAddAllDetail)},
 	}}
+	switch hasMarks := r.imp.MarkColumn() >= 0; {
+	case hasMarks && r.imp.MayUpdate:
+		c.Options[0] = Option{skipEqual, r.say(textUpdateMarked), r.say(textUpdateMarkedDetail)}
+		if r.imp.Contested > 0 || r.imp.replacesNewer() {
+			c.Options = slices.Insert(c.Options, 1, Option{replaceNewer, r.say(textReplaceNewer), r.say(textReplaceNewerDetail)})
+		}
+	case hasMarks:
+		c.Options[0].Label = r.say(textSkipMarked)
+	}
 	for _, name := range r.imp.Fields {
 		if f, ok := findField(r.fields, name); ok && slices.Contains(r.imp.KeyFields, name) {
 			label := r.say(textUpdateBy, "{label}", f.Label)

@@ -193,5 +193,17 @@ func (r reader) meaningOfDate(cell string, s style) string {
 	if err != nil {
 		return ""
 	}
+	return r.longDate(day)
+}
+
+// dayNumber matches what a spreadsheet saves of a date from 1927 on, if its cell has lost the format. The fraction is the time.
+var dayNumber = regexp.MustCompile(`^\s*([1-9]\d{4})(?:[.,]\d+)?\s*$`)
+
+// dayOfNumber counts as most spreadsheets do. Some count from 1904, and a file does not say which, so the result is only for a message.
+func dayOfNumber(cell string) time.Time {
+	return time.Date(1899, time.December, 30+whole(dayNumber.FindStringSubmatch(cell)[1]), 0, 0, 0, 0, time.UTC)
+}
+
+func (r reader) longDate(day time.Time) string {
 	return r.say(textLongDate, "{day}", strconv.Itoa(day.Day()), "{month}", r.months[day.Month()-1], "{year}", strconv.Itoa(day.Year()))
 }

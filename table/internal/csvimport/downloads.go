@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
 	"github.com/lockstep-go/lockstep/table/internal/importer"
@@ -38,6 +37,11 @@ func (e *Engine) WriteChanges(ctx context.Context, w io.Writer, into *importer.I
 	return e.writeList(ctx, w, imp, changeList, headOfDownload(into, ChangeHeads), appendNumbered(into))
 }
 
+// WriteNewer writes the stored values that are newer than the file's, and stay.
+func (e *Engine) WriteNewer(ctx context.Context, w io.Writer, into *importer.Importer, imp Import) error {
+	return e.writeList(ctx, w, imp, newerList, headOfDownload(into, NewerHeads), appendNumbered(into))
+}
+
 // WriteKept writes the rows that an undo has kept.
 func (e *Engine) WriteKept(ctx context.Context, w io.Writer, into *importer.Importer, imp Import) error {
 	return e.writeList(ctx, w, imp, keptList, headOfDownload(into, KeptHeads), appendNumbered(into))
@@ -50,12 +54,15 @@ func (e *Engine) WriteSkipped(ctx context.Context, w io.Writer, into *importer.I
 		f, _ := findField(fields, imp.Fields[i])
 		heads[i] = cmp.Or(column.Head, f.Label)
 	}
-	if !imp.IsExport && slices.Equal(heads, into.Exported()) { // an import would read its numbers as those of an export
-		heads = append(heads, "")
+	var padding []string
+	if !imp.IsExport && isHeadOfExport(heads, into) { // an import would read its numbers as those of an export
+		padding = []string{""}
 	}
 	separator := imp.Format.Separator
-	return e.writeList(ctx, w, imp, skippedList, csvfile.AppendCells([]byte(csvfile.BOM), separator, heads),
-		func(text []byte, row csvfile.Row) []byte { return csvfile.AppendCells(text, separator, row.Cells) })
+	return e.writeList(ctx, w, imp, skippedList, csvfile.AppendCells([]byte(csvfile.BOM), separator, append(heads, padding...)),
+		func(text []byte, row csvfile.Row) []byte {
+			return csvfile.AppendCells(text, separator, append(row.Cells, padding...))
+		})
 }
 
 func (e *Engine) writeList(ctx context.Context, w io.Writer, imp Import, k kind, head []byte, appendRow func([]byte, csvfile.Row) []byte) error {

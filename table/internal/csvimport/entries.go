@@ -99,6 +99,8 @@ func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) 
 			e.refuse(f.Name, r.say(textLostCharacter))
 		case !f.IsFloat && strings.Contains(cell, "E+") && shortenedNumber.MatchString(cell):
 			e.refuse(f.Name, r.say(textShortened))
+		case f.Kind == locale.Date && (e.IsUnreadable(f.Name) || refusals[f.Name] != "") && dayNumber.MatchString(cell):
+			e.refuse(f.Name, r.say(textDayNumber, "{day}", r.longDate(dayOfNumber(cell))))
 		case refusals[f.Name] != "":
 			e.refuse(f.Name, refusals[f.Name])
 		case f.Values != nil && !slices.Contains(f.Values, value) && (value != "" || e.HasProblem(f.Name)):

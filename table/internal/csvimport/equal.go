@@ -1,7 +1,8 @@
 package csvimport
 
 // A row of the file equals a stored one if that has its values, or if a recent import has made it of the same cells. The second also finds
-// a row that a function for writes or the database has altered. A stored row counts for one row of the file, so two equal purchases stay two.
+// a row that a function for writes or the database has altered, or that was changed since. A stored row counts for one row of the file, so two
+// equal purchases stay two. A row with a mark has the stored row that it names.
 
 import (
 	"cmp"
@@ -18,13 +19,15 @@ import (
 type rowKey struct {
 	Values string `json:"v,omitempty"` // is "" if the row refers to another of the file
 	Cells  string `json:"c,omitempty"` // has labels in place of the references to its own table; it is "" if that makes no difference
+
+	Marked string `json:"m,omitempty"` // the id of the stored row that its mark names, in place of both digests
 }
 
 func (k rowKey) cells() string { return cmp.Or(k.Cells, k.Values) }
 
-func (r reader) keyOf(e entry) (k rowKey) {
-	if len(e.Problems) > 0 {
-		return k
+func (r reader) keyOf(e entry, m marking) (k rowKey) {
+	if len(e.Problems) > 0 || m != (marking{}) {
+		return rowKey{Marked: m.ID}
 	}
 	fields, labels := r.filled(), []string{}
 	if len(e.links) == 0 {
@@ -46,6 +49,9 @@ func (r reader) keyOf(e entry) (k rowKey) {
 type equalRow struct {
 	Position int    `json:"position"`
 	Unlinked string `json:"unlinked,omitempty"` // the id of the stored row, if an import may have left its reference to the own table empty
+
+	// Imported is the stored row as a recent import has left it, if that row has other values than this one now.
+	Imported importer.Written `json:"imported,omitzero"`
 }
 
 func findEqual(equal []equalRow, position int) (int, bool) {
@@ -71,17 +77,25 @@ func (e *Engine) mayHaveEqualRows(ctx context.Context, into *importer.Importer, 
 	return slices.ContainsFunc(recent, func(imp recentImport) bool { return imp.UserID == ref.UserID }), err
 }
 
-// prepareEqualRows stores the equal rows for each piece.
+// prepareEqualRows stores the marked and the equal rows for each piece.
 func (r run) prepareEqualRows(ctx context.Context) error {
 	if !r.imp.HasStored {
 		return nil
 	}
 	var keys []rowKey
 	var starts []int
-	err := r.eachPiece(ctx, func(p piece) error {
+	resolver, err := r.newMarkResolver(ctx)
+	if err != nil {
+		return err
+	}
+	err = r.eachPiece(ctx, func(p piece) error {
 		entries, err := r.decodeRows(ctx, p.rows)
+		if err != nil {
+			return err
+		}
+		markings, err := resolver.resolve(ctx, p, entries)
 		for _, e := range entries {
-			keys = append(keys, r.keyOf(e))
+			keys = append(keys, r.keyOf(e, markings[e.Number]))
 		}
 		starts = append(starts, p.first)
 		return err
@@ -120,25 +134,26 @@ func (r run) hasSameEqualRows(ctx context.Context) (bool, error) {
 }
 
 // matches gives each row of the file at most one stored row. It has them by their positions.
-type matches map[int]equalRow
+type matches map[int]*equalRow
 
-// add takes the first of the positions for a digest that is still free, and reports whether there is one.
-func (m matches) add(positions map[string][]int, digest, unlinked string) bool {
+// add takes the first of the positions for a digest that is still free, and returns its row, or nil.
+func (m matches) add(positions map[string][]int, digest, unlinked string) *equalRow {
 	for len(positions[digest]) > 0 {
 		first := positions[digest][0]
 		positions[digest] = positions[digest][1:]
 		if _, isTaken := m[first]; !isTaken {
-			m[first] = equalRow{first, unlinked}
-			return true
+			m[first] = &equalRow{Position: first, Unlinked: unlinked}
+			return m[first]
 		}
 	}
-	return false
+	return nil
 }
 
 // findEqualRows returns them in their order. It reads the table once, because most tables have no index that finds a row by its values.
 func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, error) {
-	byValues, byCells := map[string][]int{}, map[string][]int{}
+	byValues, byCells, isMarked := map[string][]int{}, map[string][]int{}, map[string]bool{}
 	for position, k := range keys {
+		isMarked[k.Marked] = true
 		if k.Values != "" {
 			byValues[k.Values] = append(byValues[k.Values], position)
 		}
@@ -146,19 +161,31 @@ func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, erro
 			byCells[k.Cells] = append(byCells[k.Cells], position)
 		}
 	}
+	if len(byValues)+len(byCells) == 0 {
+		return nil, nil
+	}
 	madeOf, err := r.readRecentRows(ctx, func(cells string) bool { return byValues[cells] != nil || byCells[cells] != nil })
 	if err != nil {
 		return nil, err
 	}
 	m, fields := matches{}, r.filled()
-	matchCells := func(id string) bool {
-		return m.add(byValues, madeOf[id].cells, "") || m.add(byCells, madeOf[id].cells, id)
+	matchCells := func(id string) *equalRow {
+		if found := m.add(byValues, madeOf[id].cells, ""); found != nil {
+			return found
+		}
+		return m.add(byCells, madeOf[id].cells, id)
 	}
 	err = r.into.EachStored(ctx, r.db, func(id string, stored importer.ImportedRow) {
-		if !matchCells(id) {
-			m.add(byValues, r.into.ContentOf(stored, fields), "")
+		defer delete(madeOf, id)
+		if isMarked[id] {
+			return
 		}
-		delete(madeOf, id)
+		content := r.into.ContentOf(stored, fields)
+		if found := matchCells(id); found == nil {
+			m.add(byValues, content, "")
+		} else if content != keys[found.Position].Values {
+			found.Imported = madeOf[id].Written
+		}
 	})
 	if err != nil {
 		return nil, err
@@ -168,11 +195,16 @@ func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, erro
 	for id := range hidden {
 		matchCells(id)
 	}
-	return slices.SortedFunc(maps.Values(m), func(a, b equalRow) int { return a.Position - b.Position }), err
+	var equal []equalRow
+	for _, position := range slices.Sorted(maps.Keys(m)) {
+		equal = append(equal, *m[position])
+	}
+	return equal, err
 }
 
 // recentRow is a row that a recent import has added.
 type recentRow struct {
+	importer.Written
 	cells string
 	isOwn bool // that was the user's import
 }
@@ -190,7 +222,7 @@ func (r run) readRecentRows(ctx context.Context, isWanted func(cells string) boo
 			}
 			for _, w := range part {
 				if !r.into.ReusesIDs() || versions[w.ID] == w.Version {
-					found[w.ID] = recentRow{w.Cells, imp.UserID == r.imp.UserID}
+					found[w.ID] = recentRow{w.Written, w.Cells, imp.UserID == r.imp.UserID}
 				}
 			}
 			return err

@@ -105,7 +105,8 @@ type Layout struct {
 	IsExport  bool           `json:"is_export"`         // the file begins as the list's export does
 	Refusal   string         `json:"refusal,omitempty"` // says why the file has no rows with the user's answers
 
-	ShortLines []csvfile.Line `json:"short_lines,omitempty"` // the first of the ShortRows
+	ShortLines  []csvfile.Line `json:"short_lines,omitempty"`  // the first of the ShortRows
+	CopiedLines []csvfile.Line `json:"copied_lines,omitempty"` // the first of those whose marks name the same row as another
 }
 
 // Target is what the table and the user's rights allowed at the last check.
@@ -117,8 +118,8 @@ type Target struct {
 	MayUndo   bool     `json:"may_undo"`
 }
 
-// Counts are what a check begins again. After it, New, Changed, Equal and Skipped add up to the number of rows. The exception is that
-// New includes the equal rows if the user wants those.
+// Counts are what a check begins again. After it, New, Changed, Equal, Outdated and Skipped add up to the number of rows. The
+// exception is that New includes the equal rows if the user wants those.
 type Counts struct {
 	Position int `json:"position"` // the number of rows that the current state has passed
 
@@ -130,6 +131,13 @@ type Counts struct {
 	Updatable int  `json:"updatable"` // skipped rows whose key a stored row has
 	Problems  int  `json:"problems"`  // a row can have several, and several rows can share one
 	HasLinks  bool `json:"has_links"` // rows refer to other rows of the file
+
+	SinceExport int `json:"since_export,omitempty"` // rows whose record has changed since they were exported
+	SinceImport int `json:"since_import,omitempty"` // or since an earlier import has stored them
+	NewerValues int `json:"newer_values,omitempty"` // those of these changes that stay
+	Outdated    int `json:"outdated,omitempty"`     // those of these rows that have nothing to store
+	Contested   int `json:"contested,omitempty"`    // those that are skipped because they would replace such a change
+	Replacing   int `json:"replacing,omitempty"`    // those that replace one, as the user has chosen
 
 	Repeats Repeat `json:"repeats,omitempty"`
 

@@ -79,7 +79,11 @@ func (r run) readChoices(ctx context.Context, references []importer.Field) (targ
 				choice = rows.Choice{ID: choice.ID, Label: choice.ID, OwnLabel: choice.ID}
 			}
 			// A label without its parent or its detail is right if only one row has it, and otherwise ambiguous.
-			for _, title := range slices.Compact([]string{choice.FullLabel(), choice.Label, choice.OwnLabel}) {
+			titles := []string{choice.FullLabel(), choice.Label, choice.OwnLabel}
+			if choice.Detail = choice.Address; choice.Address != "" {
+				titles = append(titles, choice.FullLabel(), choice.Address)
+			}
+			for _, title := range slices.Compact(titles) {
 				offered.addLabel(labelOf(f.Name, title), choice.ID)
 			}
 		}

@@ -18,13 +18,15 @@ const (
 	fileBytes kind = "file"
 
 	// These have JSON for the piece at their position.
-	equalRows kind = "equal" // an equalRow for each row that equals a stored one
-	rowKeys   kind = "keys"  // a rowKey for each row
-	plans     kind = "plan"
+	equalRows  kind = "equal" // an equalRow for each row that equals a stored one
+	rowKeys    kind = "keys"  // a rowKey for each row
+	plans      kind = "plan"
+	markedRows kind = "marks" // a marking for some rows, by their numbers
 
 	// These are lists. A part has an array in JSON, and its position is the number of elements before it.
 	skippedList kind = "skipped" // csvfile.Row
 	changeList  kind = "changes" // csvfile.Row with the cells of ChangeHeads
+	newerList   kind = "newer"   // csvfile.Row with the cells of NewerHeads
 	keptList    kind = "kept"    // csvfile.Row with the cells of KeptHeads
 )
 
@@ -34,8 +36,11 @@ func writtenList(pass int) kind {
 	return kind("written " + strconv.Itoa(pass))
 }
 
+// savePart can replace a part, because during a deploy a build that does not know its kind may have begun the check again.
 func savePart(ctx context.Context, tx *sql.Tx, id string, k kind, position int, content []byte) error {
-	const write = `INSERT INTO csv_import_parts (import_id, kind, position, content) VALUES ($1, $2, $3, $4)`
+	const write = `
+		INSERT INTO csv_import_parts (import_id, kind, position, content) VALUES ($1, $2, $3, $4)
+		ON CONFLICT (import_id, kind, position) DO UPDATE SET content = excluded.content`
 	_, err := tx.ExecContext(ctx, write, id, string(k), position, content)
 	return err
 }

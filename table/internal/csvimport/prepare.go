@@ -9,7 +9,10 @@ import (
 
 // prepare forgets an earlier check, and does the work of a check that needs the whole file. A repeat starts again.
 func (r run) prepare(ctx context.Context) (err error) {
-	earlier := []content{allTargets, allProblems, equalRows.content(), rowKeys.content(), plans.content(), changeList.content(), skippedList.content()}
+	earlier := []content{allTargets, allProblems}
+	for _, k := range []kind{equalRows, markedRows, rowKeys, plans, changeList, newerList, skippedList} {
+		earlier = append(earlier, k.content())
+	}
 	if err := r.deleteAll(ctx, r.imp, earlier...); err != nil {
 		return err
 	}

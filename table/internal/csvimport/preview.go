@@ -23,8 +23,9 @@ const maxSampleBytes = 4 * maxShown
 // Sample is a row of the file for a preview.
 type Sample struct {
 	csvfile.Row
-	Action     Action // is known in the state Checked
-	FollowsGap bool   // rows before it are not shown
+	Action     Action            // is known in the state Checked
+	Newer      map[string]string // see verdict
+	FollowsGap bool              // rows before it are not shown
 }
 
 // readSamples returns the first and the last rows of the table.
@@ -49,7 +50,7 @@ func readSamples(ctx context.Context, tx *sql.Tx, imp Import) (samples []Sample,
 		for i, cell := range row.Cells {
 			row.Cells[i] = strings.ToValidUTF8(cell[:min(len(cell), maxSampleBytes)], "")
 		}
-		samples = append(samples, Sample{row, verdicts[row.Number].Action, followsGap})
+		samples = append(samples, Sample{row, verdicts[row.Number].Action, verdicts[row.Number].Newer, followsGap})
 	}
 	return samples, nil
 }
@@ -83,8 +84,11 @@ func (v View) Preview(into *importer.Importer) (p Preview) {
 		e, err := r.decodeRow(sample.Row, nil)
 		row := PreviewRow{Sample: sample}
 		for _, f := range fields {
-			if !f.IsReference && (err != nil || e.IsUnreadable(f.Name) || r.refusalOfRow(sample.Row) != "") {
-				row.Values = append(row.Values, PreviewValue{shown(v.cellOf(sample.Row, f.Name)), true})
+			if stored, isNewer := sample.Newer[f.Name]; isNewer {
+				row.Values = append(row.Values, PreviewValue{Text: stored})
+			} else if !f.IsReference && (err != nil || e.IsUnreadable(f.Name) || r.refusalOfRow(sample.Row) != "") {
+				isLeft := sample.Action == Update || sample.Action == Pass // the stored row has this value
+				row.Values = append(row.Values, PreviewValue{shown(v.cellOf(sample.Row, f.Name)), !isLeft})
 			} else {
 				row.Values = append(row.Values, PreviewValue{Text: shown(r.display(e, f))})
 			}

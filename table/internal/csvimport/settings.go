@@ -43,7 +43,7 @@ func (imp Import) Lacks(into *importer.Importer, controls Controls) []string {
 	}
 	var lacks []string
 	for _, f := range into.Fields() {
-		updates := strings.HasPrefix(controls.Stored.Value, updateBy) // only its new rows need all columns
+		updates := strings.HasPrefix(controls.Stored.Value, updateBy) || imp.usesMarks() // only its new rows need all columns
 		if f.IsRequired && !updates && !slices.Contains(imp.Fields, f.Name) && imp.presetOf(f.Name) == "" {
 			lacks = append(lacks, into.Locale.Say(textChooseColumn, "{label}", f.Label))
 		}
@@ -89,6 +89,7 @@ type Decision struct {
 	Omit      string `json:"omit"`
 	Short     string `json:"short"`
 	Stored    string `json:"stored"`
+	Copies    string `json:"copies"`
 }
 
 // ColumnChoice has the field that the user has chosen for a column, and the values of its controls.
@@ -106,7 +107,7 @@ type ColumnChoice struct {
 func (d Decision) values() map[string]string {
 	values := map[string]string{
 		controlEncoding: d.Encoding, controlSeparator: d.Separator, controlHead: d.Head, controlLast: strings.TrimSpace(d.Last),
-		controlOmit: strings.TrimSpace(d.Omit), controlShort: d.Short, controlStored: d.Stored,
+		controlOmit: strings.TrimSpace(d.Omit), controlShort: d.Short, controlStored: d.Stored, controlCopies: d.Copies,
 	}
 	for i, c := range d.Columns {
 		for name, value := range map[string]string{"numbers": c.Numbers, "unit": c.Unit, "dates": c.Dates, "years": c.Years, "zone": c.Zone, "words": c.Words} {

@@ -37,7 +37,7 @@ func (r run) storePiece(ctx context.Context) (err error) {
 			return r.moveTo(ctx, r.imp.in(Preparing))
 		}
 	}
-	r.imp.Survey, r.imp.OddLines, r.imp.ShortLines = csvfile.Survey{}, nil, nil // each batch stores the document again
+	r.imp.Survey, r.imp.OddLines, r.imp.ShortLines, r.imp.CopiedLines = csvfile.Survey{}, nil, nil, nil // each batch stores the document again
 	s := &storer{run: r, entries: map[int]entry{}, cells: map[int]string{}}
 	if s.piece, err = readPiece(ctx, r.db, r.imp.ID, r.imp.Position); err != nil {
 		return err

@@ -79,6 +79,29 @@ var (
 	}
 )
 
+// These are about the marks of an export.
+var (
+	textMarks              = texts.New("These marks say which record each row is.")
+	textUpdateMarked       = texts.New("Update the exported records")
+	textUpdateMarkedDetail = texts.New("Only edited cells are stored, and rows that the list lacks are added")
+	textReplaceNewer       = texts.New("Update them, and replace newer values")
+	textReplaceNewerDetail = texts.New("An edited cell is stored even if its value was changed since the export")
+	textSkipMarked         = texts.New("Skip exported and equal rows")
+
+	textCopies             = texts.New("Lines with the same mark")
+	textAskCopies          = texts.New("These lines share a mark, which names one record. A copy of a line has the mark of its original. What do they mean?")
+	textAddCopies          = texts.New("The copies are new records")
+	textAddCopiesDetail    = texts.New("Each edited line is added, and the record stays as it is")
+	textFirstUpdates       = texts.New("The first line updates the record")
+	textFirstUpdatesDetail = texts.New("The others are added")
+	textRefuseCopies       = texts.New("Skip these lines as errors")
+
+	textAlteredMark  = texts.New("The mark of this row was altered. Copy it from the export again, or delete it to add a new record.")
+	textCopiedMark   = texts.New("Another line has the mark of the same record. Delete the mark of each line that is a new record.")
+	textContested    = texts.New("This record was changed since the export too. Compare both values.")
+	textMayNotUpdate = texts.New("This row belongs to a stored record, and you cannot change records with an import.")
+)
+
 // These are the controls of a column.
 var (
 	textMeaning     = texts.New("{example} means")
@@ -119,6 +142,7 @@ var (
 var (
 	textShortened = texts.New("A spreadsheet has shortened this number, so digits are missing. " +
 		"Format the column as text, and enter it again.")
+	textDayNumber     = texts.New("This is how a spreadsheet counts days, and probably means {day}. Format the column as a date, and save the file again.")
 	textOneOf         = texts.New("Enter one of these: {values}.")
 	textTooWide       = texts.New("This row has more cells than the head. A cell that contains the separator needs quotation marks around it.")
 	textRepeatsHead   = texts.New("This row repeats the head.")
@@ -135,11 +159,15 @@ var (
 	textWasSkipped    = texts.New("Line {line} was skipped.")
 )
 
-var textLineHead, textRecordHead = texts.New("Line"), texts.New("Record")
+var (
+	textLineHead, textRecordHead  = texts.New("Line"), texts.New("Record")
+	textFieldHead, textStoredHead = texts.New("Field"), texts.New("Stored value")
+)
 
 // These are the heads of the lists. Each begins with that of a row's number.
 var (
 	ProblemHeads = []string{textLineHead, texts.New("Column"), texts.New("Value"), texts.New("Error")}
-	ChangeHeads  = []string{textLineHead, textRecordHead, texts.New("Field"), texts.New("Stored value"), texts.New("New value")}
+	ChangeHeads  = []string{textLineHead, textRecordHead, textFieldHead, textStoredHead, texts.New("New value")}
+	NewerHeads   = []string{textLineHead, textRecordHead, textFieldHead, textStoredHead, texts.New("In the file")}
 	KeptHeads    = []string{textLineHead, textRecordHead, texts.New("Reason")}
 )

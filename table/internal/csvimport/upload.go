@@ -128,7 +128,8 @@ func (e *Engine) divide(ctx context.Context, into *importer.Importer, imp Import
 	imp.Layout = Layout{
 		Format: file.Format, Survey: file.Survey, Columns: newColumns(into.Dialect, file.Head), IsExport: isExport(file, into),
 	}
-	if imp.IsExport && !file.HasSums { // its rows are records of any shape
+	hasMarks := slices.Contains(file.Head, into.Locale.Say(importer.TextMarkHead))
+	if (imp.IsExport || hasMarks) && !file.HasSums { // its rows are records of any shape, and the user's own lack a mark
 		imp.Survey.FooterRow, imp.Survey.OddRows = 0, nil
 	}
 	if err := e.copyRecords(ctx, into.Dialect, &imp, file); err != nil {
@@ -143,6 +144,9 @@ func (e *Engine) divide(ctx context.Context, into *importer.Importer, imp Import
 		}
 	}
 	imp.Fields = headsOf(into).rematch(imp.Columns, before, imp.Fields)
+	if imp.CopiedLines, err = (run{e, reader{imp: imp}}).copiedLines(ctx); err != nil {
+		return err
+	}
 	if imp.Target, err = e.readTarget(ctx, into, imp.Ref); err != nil {
 		return err
 	}
@@ -213,6 +217,14 @@ func (imp Import) rowAbove(number int) int {
 // isExport reports whether a file begins exactly as the list's export does.
 func isExport(file *csvfile.File, into *importer.Importer) bool {
 	hasSeparator := file.Separator == into.Dialect.Separator || file.Separator == csvfile.OneColumn
-	isSameHead := func(inFile, exported string) bool { return into.Dialect.Unguard(inFile) == exported }
-	return file.HasBOM && file.Encoding == csvfile.UTF8 && file.HeadRow == 1 && hasSeparator && slices.EqualFunc(file.Head, into.Exported(), isSameHead)
+	return file.HasBOM && file.Encoding == csvfile.UTF8 && file.HeadRow == 1 && hasSeparator && isHeadOfExport(file.Head, into)
+}
+
+// isHeadOfExport reports whether heads are those of the list's export, with or without its marks.
+func isHeadOfExport(heads []string, into *importer.Importer) bool {
+	exported := into.Exported()
+	if len(heads) > len(exported) {
+		exported = append(exported, into.Locale.Say(importer.TextMarkHead))
+	}
+	return slices.EqualFunc(heads, exported, func(inFile, head string) bool { return into.Dialect.Unguard(inFile) == head })
 }

@@ -24,6 +24,7 @@ type Address struct {
 	Page     int    `json:"page"` // of the problems
 
 	RecordPage int `json:"record_page,omitempty"` // of View.Records
+	NewerPage  int `json:"newer_page,omitempty"`  // of View.Newer
 }
 
 // At returns the address of the import with a page of each of its lists.
@@ -44,6 +45,7 @@ type View struct {
 	Samples []Sample
 	Errors  Listing
 	Records Listing // the changes before the import, or the kept rows after its undo
+	Newer   Listing // the stored values that stay, before the import
 }
 
 // Listing is one page of a list. The cells of its rows are short.
@@ -80,6 +82,9 @@ func ReadView(ctx context.Context, tx *sql.Tx, at Address) (v View, err error) {
 	if v.Records, err = readListing(ctx, tx, v.ID, changeList, at.RecordPage, v.Changes); err != nil {
 		return v, err
 	}
+	if v.Newer, err = readListing(ctx, tx, v.ID, newerList, at.NewerPage, v.NewerValues); err != nil {
+		return v, err
+	}
 	v.Samples, err = readSamples(ctx, tx, v.Import)
 	return v, err
 }
@@ -107,6 +112,9 @@ func readListing(ctx context.Context, tx *sql.Tx, id string, k kind, page, total
 			return l, err
 		}
 		for _, row := range part[:min(len(part), rowsPerPage-len(l.Rows))] {
+			if last := len(row.Cells) - 1; k != keptList {
+				row.Cells[last-1], row.Cells[last] = showDifference(row.Cells[last-1], row.Cells[last])
+			}
 			for i, cell := range row.Cells {
 				row.Cells[i] = cutAfter(cell, maxListed)
 			}

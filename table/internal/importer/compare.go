@@ -65,6 +65,11 @@ func (im *Importer) HasStored(ctx context.Context, db statement.Querier) (bool, 
 	return im.rows.HasAny(ctx, db)
 }
 
+// VisibleAmong returns those of the ids whose rows the user sees.
+func (im *Importer) VisibleAmong(ctx context.Context, db statement.Querier, ids []string) (map[string]bool, error) {
+	return im.rows.VisibleAmong(ctx, db, ids)
+}
+
 // EachStored calls visit for each row that the user sees.
 func (im *Importer) EachStored(ctx context.Context, db statement.Querier, visit func(id string, row ImportedRow)) error {
 	return im.rows.EachWritten(ctx, db, func(id string, row any) { visit(id, ImportedRow{row: row}) })
@@ -188,6 +193,12 @@ func (im *Importer) DisplayStored(ctx context.Context, tx *sql.Tx, stored Import
 		return im.Locale.Say(rows.TextHidden), err
 	}
 	return found[0].Label, err
+}
+
+// TellApart returns the texts of a field that differs in two rows. If those look alike, it adds what tells them apart.
+func (im *Importer) TellApart(field string, before, after ImportedRow, from, to string) (string, string) {
+	c, _ := im.rows.Column(field)
+	return im.rows.TellApart(c, before.row, after.row, from, to)
 }
 
 // hasHiddenLabel reports whether a stored row has a reference for which its export has an empty cell.

@@ -25,6 +25,7 @@ type Field struct {
 	IsReference, RefersToOwnTable bool
 	IsTags, HasParent             bool // of a reference: its cell is a list, and its labels have a Source.Parent
 	HasKeys                       bool // see WithKeys
+	ExportsKeys                   bool // of a reference: no field has its label
 	ReadsPoint                    bool // a point begins its decimals in each language
 	IsFloat                       bool // it holds no exact digits
 	IsDay, NeedsTime, ReadsZone   bool // of a date: it holds no time, it must have one, and it converts one with an offset
@@ -50,7 +51,7 @@ func (im *Importer) Fields() []Field {
 		f, shown := Field{Name: c.Name, Column: c.DB, Values: im.shape.Def.Enums[c.Name], keyType: c.KeyType}, c
 		if source := im.shape.Def.References[c.Name]; source != nil {
 			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.shape.Def.Name, im.rows.LabelColumn(c)
-			f.IsTags, f.HasParent = c.HasTagIDs(), source.Parent != ""
+			f.IsTags, f.HasParent, f.ExportsKeys = c.HasTagIDs(), source.Parent != "", shown.Name == c.Name
 		}
 		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.LabelOf(shown), shown.ValueType(), shown.Is("export"), im.titlePart(c)
 		if f.IsTags {

@@ -25,7 +25,8 @@ type Importer struct {
 	Locale  *locale.Locale
 	Dialect *csvfile.Dialect
 
-	KnownColumns int // the result of CountColumns before the first version was read
+	KnownColumns int    // the result of CountColumns before the first version was read
+	Installation string // tells the marks of this application from those of others
 
 	rows   *rows.Rows
 	shape  rows.Shape
@@ -76,7 +77,7 @@ func (im *Importer) Display(row ImportedRow, field string) string {
 	return im.rows.Display(c, row.row)
 }
 
-// Exported returns the head of the list's CSV.
+// Exported returns the head of the list's CSV, without that of the marks.
 func (im *Importer) Exported() []string {
 	return im.labelsOf(im.rows.ColumnsWith("export"))
 }

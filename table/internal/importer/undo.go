@@ -44,7 +44,7 @@ func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written)
 	if err != nil {
 		return 0, nil, err
 	}
-	visible, err := r.VisibleAmong(ctx, tx, ids)
+	isVisible, err := r.VisibleAmong(ctx, tx, ids)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -54,7 +54,7 @@ func (im *Importer) TakeBack(ctx context.Context, tx *sql.Tx, written []Written)
 		switch version, exists := versions[w.ID]; {
 		case !exists:
 			count--
-		case !slices.Contains(visible, w.ID):
+		case !isVisible[w.ID]:
 			kept[w.ID] = im.Locale.Say(textKeptHidden)
 		case version != w.Version:
 			kept[w.ID] = im.Locale.Say(textKeptChanged)
@@ -83,7 +83,7 @@ func (im *Importer) keepIfRefused(ctx context.Context, tx *sql.Tx, id string, ke
 
 func (im *Importer) revert(ctx context.Context, tx *sql.Tx, w Written) error {
 	row := im.rows.NewRow()
-	return im.rows.Update(ctx, tx, w.ID, row, func() error {
+	return im.rows.Revert(ctx, tx, w.ID, row, func() error {
 		for _, c := range rows.Keep(im.shape.Written, func(c rows.Column) bool { return w.Before[c.DB] != nil }) {
 			if c.In(row).SetZero(); json.Unmarshal(w.Before[c.DB], c.In(row).Addr().Interface()) != nil {
 				return actors.Reject("unreadable", im.Locale.Say(textKeptUnreadable))

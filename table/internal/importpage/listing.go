@@ -11,6 +11,7 @@ import (
 const (
 	errorPage  = "page"
 	recordPage = "records"
+	newerPage  = "newer"
 )
 
 // listing is a table below the form of an import.
@@ -54,12 +55,20 @@ func (w wording) recordsOf(at csvimport.Address, v csvimport.View) listing {
 	return l
 }
 
-// pageAddress returns "" for a page that does not exist. The other listing keeps its page.
+func (w wording) newerOf(at csvimport.Address, v csvimport.View) listing {
+	path := addressOf(v.Import)
+	return listing{
+		Listing: v.Newer, id: "import-newer", idPrefix: "newer-", title: w.Say(textNewerValues), heads: csvimport.NewerHeads,
+		downloads: []download{{path + "/newer.csv", w.Say(textDownloadAll)}}, path: path, parameter: newerPage, at: at,
+	}
+}
+
+// pageAddress returns "" for a page that does not exist. The other listings keep their pages.
 func (l listing) pageAddress(number int) string {
 	if number < 1 || (number-1)*l.Pages.PerPage >= l.Pages.Total {
 		return ""
 	}
-	pages, query := map[string]int{errorPage: l.at.Page, recordPage: l.at.RecordPage}, url.Values{}
+	pages, query := map[string]int{errorPage: l.at.Page, recordPage: l.at.RecordPage, newerPage: l.at.NewerPage}, url.Values{}
 	pages[l.parameter] = number
 	for parameter, page := range pages {
 		if page > 1 {

@@ -93,6 +93,7 @@ func (p *Pages) Routes(list string) map[string]http.Handler {
 		"GET " + one + "/errors.csv":  p.download("errors.csv", p.Engine.WriteProblems),
 		"GET " + one + "/skipped.csv": p.download("skipped.csv", p.Engine.WriteSkipped),
 		"GET " + one + "/changes.csv": p.download("changes.csv", p.Engine.WriteChanges),
+		"GET " + one + "/newer.csv":   p.download("newer.csv", p.Engine.WriteNewer),
 		"GET " + one + "/kept.csv":    p.download("kept.csv", p.Engine.WriteKept),
 	}
 }
@@ -202,7 +203,9 @@ func (p *Pages) showImport(r *http.Request) (templ.Component, error) {
 		number, _ := strconv.Atoi(web.PageURL(r).Query().Get(parameter)) // any other text is the first page
 		return number
 	}
-	return p.importPage(p.wordingIn(imp.Scope), imp, imp.At(page(errorPage), page(recordPage))), nil
+	at := imp.At(page(errorPage), page(recordPage))
+	at.NewerPage = page(newerPage)
+	return p.importPage(p.wordingIn(imp.Scope), imp, at), nil
 }
 
 func (p *Pages) find(r *http.Request) (csvimport.Import, error) {

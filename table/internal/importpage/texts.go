@@ -84,6 +84,24 @@ var (
 	}
 )
 
+// These are about records that are newer than the file.
+var (
+	textNothingToDo   = texts.New("Nothing to import")
+	textOutdated      = texts.New("Newer in the list")
+	textOutdatedCount = texts.New("Newer in the list: {count}.")
+	textNewerValues   = texts.New("Newer values that stay")
+	textSeeNewer      = texts.New("See the newer values")
+	textNewerStay     = texts.New("The newer values stay.")
+	textSinceExport   = locale.NewPlural("1 record was changed since the export.", "{count} records were changed since the export.")
+	textReplacesNewer = locale.NewPlural("1 row replaces such a change.", "{count} rows replace such changes.")
+
+	textContested = locale.NewPlural("1 row would replace such a change, and will be skipped. To store it anyway, choose that below.",
+		"{count} rows would replace such changes, and will be skipped. To store them anyway, choose that below.")
+	textSinceImport = locale.NewPlural("1 row was imported before, and its record was changed since. That change stays.",
+		"{count} rows were imported before, and their records were changed since. Those changes stay.")
+	textPassedOutdated = locale.NewPlural("Skipped because the list has newer values: 1 row.", "Skipped because the list has newer values: {count} rows.")
+)
+
 // These are its buttons, and what follows them.
 var (
 	textConfirm       = locale.NewPlural("Import 1 row", "Import {count} rows")

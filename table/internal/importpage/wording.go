@@ -53,6 +53,8 @@ func (w wording) statusOfCheck(imp csvimport.Import) string {
 	switch {
 	case imp.New+imp.Changed > 0:
 		return w.SayCount(textReady, imp.New+imp.Changed)
+	case imp.Skipped == 0 && imp.Outdated > 0:
+		return w.Say(textNothingToDo)
 	case imp.Skipped == 0:
 		return w.Say(textNothingNew)
 	}
@@ -61,7 +63,27 @@ func (w wording) statusOfCheck(imp csvimport.Import) string {
 
 // counts says what the check has found the rows to be.
 func (w wording) counts(imp csvimport.Import) string {
-	return w.Say(textCounts, "{new}", w.Count(imp.New), "{changed}", w.Count(imp.Changed), "{equal}", w.Count(imp.Equal), "{wrong}", w.Count(imp.Skipped))
+	counts := w.Say(textCounts, "{new}", w.Count(imp.New), "{changed}", w.Count(imp.Changed), "{equal}", w.Count(imp.Equal), "{wrong}", w.Count(imp.Skipped))
+	if imp.Outdated > 0 {
+		counts += " " + w.Say(textOutdatedCount, "{count}", w.Count(imp.Outdated))
+	}
+	return counts
+}
+
+// result says what the check has found a row of the preview to be.
+func (w wording) result(row csvimport.Sample) string {
+	if row.Action == csvimport.Pass && len(row.Newer) > 0 {
+		return w.Say(textOutdated)
+	}
+	return w.Say(textActions[row.Action])
+}
+
+// withoutField says what happens to the column at an index if it fills no field.
+func (w wording) withoutField(imp csvimport.Import, index int) string {
+	if index == imp.MarkColumn() {
+		return w.Say(importer.TextMarkHead)
+	}
+	return w.Say(textLeaveOut)
 }
 
 // paragraphs collects the sentences that apply.
@@ -82,9 +104,10 @@ func (w wording) details(imp csvimport.Import, controls csvimport.Controls) (p p
 		return w.detailsOfCheck(imp)
 	case csvimport.Done:
 		p.addIf(imp.Updated > 0, w.Say(textAddedAndUpdated, "{added}", w.Count(imp.Stored), "{updated}", w.Count(imp.Updated)))
-		if passed := imp.Rows - written - imp.Skipped; passed > 0 {
+		if passed := imp.Rows - written - imp.Skipped - imp.Outdated; passed > 0 {
 			p = append(p, w.SayCount(textPassed, passed))
 		}
+		p.addIf(imp.Outdated > 0, w.SayCount(textPassedOutdated, imp.Outdated))
 		p.addIf(imp.Skipped > 0, w.SayCount(textSkipped, imp.Skipped))
 		p.addIf(imp.Late > 0, w.SayCount(textLate, imp.Late))
 	case csvimport.Cancelled, csvimport.Stopped:
@@ -119,9 +142,22 @@ func (w wording) detailsOfCheck(imp csvimport.Import) (p paragraphs) {
 func (w wording) warnings(imp csvimport.Import) (p paragraphs) {
 	isChecked, ignored := imp.State == csvimport.Checked, w.ignoredColumns(imp)
 	p.addIf(imp.State.IsWaiting() && imp.Repeats != "", w.Say(textRepeats[imp.Repeats]))
+	p.addIf(isChecked && imp.SinceExport > 0, w.SayCount(textSinceExport, imp.SinceExport)+" "+w.fateOfNewer(imp))
+	p.addIf(isChecked && imp.SinceImport > 0, w.SayCount(textSinceImport, imp.SinceImport))
 	p.addIf(isChecked && imp.Updatable > 0, w.SayCount(textUpdatable, imp.Updatable))
 	p.addIf(isChecked && ignored != "", w.Say(textLeftOut, "{columns}", ignored))
 	return p
+}
+
+// fateOfNewer says what an import does to the changes since its export.
+func (w wording) fateOfNewer(imp csvimport.Import) string {
+	switch {
+	case imp.Contested > 0:
+		return w.SayCount(textContested, imp.Contested)
+	case imp.Replacing > 0:
+		return w.SayCount(textReplacesNewer, imp.Replacing)
+	}
+	return w.Say(textNewerStay)
 }
 
 // uploaded returns "" if the time is not known. A shared render has no zone of a viewer.
@@ -154,7 +190,7 @@ func (w wording) willSkip(imp csvimport.Import) string {
 func (w wording) ignoredColumns(imp csvimport.Import) string {
 	var names []string
 	for i, column := range imp.Columns {
-		if imp.Fields[i] == "" && len(column.Samples) > 0 {
+		if imp.Fields[i] == "" && len(column.Samples) > 0 && i != imp.MarkColumn() {
 			names = append(names, imp.ColumnName(w.Locale, i))
 		}
 	}

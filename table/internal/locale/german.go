@@ -11,7 +11,7 @@ import (
 func init() {
 	for _, part := range []map[string]string{
 		germanOfValues, germanOfRows, germanOfRestores,
-		germanOfFiles, germanOfProblems, germanOfPages, germanOfUndo, germanOfFileGuesses, germanOfColumnGuesses,
+		germanOfFiles, germanOfProblems, germanOfPages, germanOfUndo, germanOfMarks, germanOfFileGuesses, germanOfColumnGuesses,
 	} {
 		maps.Copy(texts.German, part)
 	}

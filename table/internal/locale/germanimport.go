@@ -32,6 +32,8 @@ var germanOfProblems = map[string]string{
 
 	"A spreadsheet has shortened this number, so digits are missing. Format the column as text, and enter it again.": "" +
 		"Eine Tabellenkalkulation hat diese Zahl gekürzt, daher fehlen Ziffern. Formatieren Sie die Spalte als Text, und geben Sie die Zahl erneut ein.",
+	"This is how a spreadsheet counts days, and probably means {day}. Format the column as a date, and save the file again.": "" +
+		"So zählt eine Tabellenkalkulation Tage, gemeint ist wohl der {day}. Formatieren Sie die Spalte als Datum, und speichern Sie die Datei erneut.",
 	"This row has more cells than the head. A cell that contains the separator needs quotation marks around it.": "" +
 		"Diese Zeile hat mehr Zellen als die Kopfzeile. Eine Zelle, die das Trennzeichen enthält, muss in Anführungszeichen stehen.",
 	"This row looks like a total or a footer. If it is a record, add it in the list.": "" +

@@ -30,8 +30,18 @@ func (r *Rows) HasAny(ctx context.Context, db statement.Querier) (bool, error) {
 }
 
 // VisibleAmong returns those of the ids whose rows the user sees.
-func (r *Rows) VisibleAmong(ctx context.Context, db statement.Querier, ids []string) ([]string, error) {
-	return r.idsOf(ctx, db, r.among(ids...))
+func (r *Rows) VisibleAmong(ctx context.Context, db statement.Querier, ids []string) (map[string]bool, error) {
+	isVisible := map[string]bool{}
+	for some := range slices.Chunk(ids, idsPerRead) {
+		visible, err := r.idsOf(ctx, db, r.among(some...))
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range visible {
+			isVisible[id] = true
+		}
+	}
+	return isVisible, nil
 }
 
 // EachWritten calls visit for each row. It reads only the written columns, and the tags that the user sees.

@@ -64,6 +64,8 @@ type Choice struct {
 	OwnLabel  string // without
 	Detail    string // is "" unless another choice of the same answer has the label too
 
+	Address string // the detail, needed or not, if it is an e-mail address
+
 	cell string // the label as an export has it
 }
 
@@ -266,6 +268,9 @@ func (s *Source) scan(result *sql.Rows) (Choice, error) {
 	label := target.Elem().Interface()
 	cell, _ := s.Locale.Cell(label)
 	c := Choice{ID: s.Key.IDOf(key), OwnLabel: s.Locale.Title(label), Detail: detail.String, cell: cell}
+	if strings.Contains(c.Detail, "@") {
+		c.Address = c.Detail
+	}
 	if c.Label = c.OwnLabel; parent.String != "" {
 		c.Label = s.Locale.Title(c.OwnLabel + " (" + parent.String + ")")
 	}

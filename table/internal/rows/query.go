@@ -70,13 +70,22 @@ func (q *Query) All(ctx context.Context, db statement.Querier, into any) error {
 	return q.sql.Each(ctx, db, "", func(result *sql.Rows) error { return scanAppend(result, q.table.columns, into) })
 }
 
-// WriteCSV writes the columns that have the fieldtag export.
-func (q *Query) WriteCSV(ctx context.Context, db statement.Querier, w io.Writer) error {
+// ExtraColumn is a column of an export that is no field.
+type ExtraColumn interface {
+	Head() string
+	Cell(row any) string
+}
+
+// WriteCSV writes the columns that have the fieldtag export, and then a last one unless that is nil.
+func (q *Query) WriteCSV(ctx context.Context, db statement.Querier, w io.Writer, last ExtraColumn) error {
 	t := q.table
 	exported := t.ColumnsWith("export")
 	values := make([]any, len(exported))
 	for i, c := range exported {
 		values[i] = t.LabelOf(c)
+	}
+	if last != nil {
+		values = append(values, last.Head())
 	}
 	buffer := t.dialect.AppendRow([]byte(csvfile.BOM), values...)
 	if _, err := w.Write(buffer); err != nil {
@@ -91,6 +100,9 @@ func (q *Query) WriteCSV(ctx context.Context, db statement.Querier, w io.Writer)
 			if values[i] = c.In(row).Interface(); c.tags != nil {
 				values[i] = t.Display(c, row)
 			}
+		}
+		if last != nil {
+			values[len(exported)] = last.Cell(row)
 		}
 		buffer = t.dialect.AppendRow(buffer[:0], values...)
 		_, err := w.Write(buffer)

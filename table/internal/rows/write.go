@@ -8,6 +8,7 @@ import (
 	"crypto/rand"
 	"database/sql"
 	"fmt"
+	"maps"
 	"reflect"
 
 	"github.com/lockstep-go/lockstep/table/internal/statement"
@@ -86,6 +87,7 @@ func (r *Rows) Update(ctx context.Context, tx *sql.Tx, id string, row any, chang
 		return nil
 	}
 	w := r.newWrite(Update, r.idOf(stored), stored, row)
+	maps.Copy(w.all.checked, r.checked) // see Revert
 	if err := w.checkEntered(ctx, tx, r, stored, r.Changed(stored, row)); err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -39,8 +40,9 @@ func TestTimesFillTheDaysAndTheTimesOfTheStarter(t *testing.T) {
 	sitetest.Want(t, "times", s.Count(`samples WHERE d = 0 AND f = '2027-03-25 08:05:00' OR d = 700 AND f = '2027-03-04 00:00:00'`), 2)
 }
 
-func sortedLines(text string) string {
-	return strings.Join(slices.Sorted(strings.Lines(text)), "")
+// sortedLines leaves out the marks of an export.
+func sortedLines(export string) string {
+	return strings.Join(slices.Sorted(strings.Lines(regexp.MustCompile(`row_\w+`).ReplaceAllString(export, ""))), "")
 }
 
 func TestExportWithLineBreaksAndWithAmountsAndTimesAsLabelsIsImported(t *testing.T) {

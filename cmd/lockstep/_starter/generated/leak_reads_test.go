@@ -5,6 +5,7 @@ package main
 import (
 	"cmp"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -113,6 +114,7 @@ func (w *world) readExport(u *worldUser, v worldView) {
 		want = append(want, words...)
 	}
 	file := w.send(u, v.exportPath(), "", v.team.statusFor(u, v.table.read))
+	file = regexp.MustCompile(`row_\w+`).ReplaceAllString(file, "") // a mark can have such a word by chance
 	if got := worldWords.FindAllString(file, -1); !slices.Equal(got, want) {
 		w.report("for %s, %s has %q, want %q", u.name, v.exportPath(), got, want)
 	}
