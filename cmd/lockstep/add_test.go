@@ -97,6 +97,9 @@ func randomFields(random *rand.Rand, resource string) []string {
 	var fields []string
 	for n, i := range random.Perm(len(ownertest.Types))[:10] {
 		field := ownertest.Field(n, ownertest.Types[i], random.IntN(3) == 0)
+		if resource != "invoices" { // only a team's resource can refer to users
+			field = strings.Replace(field, ":users", ":services", 1)
+		}
 		if n >= 7 && !strings.Contains(field, ":file") && !strings.Contains(field, ":unique") {
 			field = "lines." + field
 		}
