@@ -21,6 +21,7 @@ type DeletedRow struct {
 	ID, Title    string
 	Time         time.Time // of the deletion
 	UserID, User string    // who has deleted it, as in a [Change]
+	Detail       string    // has some fields, among them what tells it from the rows of its page with the same title; "" for an Undo
 }
 
 // Deleted is the live query for the rows that were deleted in the last 30 days, from the newest. A viewer who does not see all rows of the
@@ -47,15 +48,18 @@ func (t *untypedTable) defineDeleted(name string) actors.Observed[Page[DeletedRo
 		if p.Page == 0 {
 			found, at, err = r.DeletedBy(ctx, tx, p.ID)
 		} else {
-			found, at, err = r.Deleted(ctx, tx, p.Page)
+			found, at, err = r.Deleted(ctx, tx, rows.State{Search: p.Search, Page: p.Page, Filters: p.Filters, Me: p.Me})
 		}
 		return Page[DeletedRow]{Position(at), convertAll(found, func(row rows.DeletedRow) DeletedRow { return DeletedRow(row) })}, err
 	})
 }
 
-// With addresses the page that a state has, for views.Object. It ignores the search and the order.
+// With addresses the page that a state has, for views.Object. The search looks at all fields that a history has. Of the filters, only
+// those with the id of a reference or of a tag apply. It ignores the order.
 func (d *Deleted[S]) With(state ListState[S]) actors.Ref[Page[DeletedRow]] {
-	return actors.LiveQueryRef(d.Actor(), logPage{Scope: string(state.Scope), Viewer: state.Viewer, Page: max(state.Page, 1)})
+	return actors.LiveQueryRef(d.Actor(), logPage{
+		Scope: string(state.Scope), Viewer: state.Viewer, Page: max(state.Page, 1), Search: state.Search, Filters: state.Filters, Me: state.Me,
+	})
 }
 
 // WithDeletion addresses the rows of one deletion that are not restored yet, for a message with Undo. A visitor can send any text as its id.

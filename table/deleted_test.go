@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -165,5 +166,53 @@ func TestDeletedRowGoesAfter30DaysWithItsHistoryAndItsFile(t *testing.T) {
 		w.sweep()
 		w.waitForDeletion(file)
 		want(t, "kept", w.text(`SELECT min(d.row_id) || ' ' || count(*) FROM deleted_rows d, row_history`), "boiler 1")
+	})
+}
+
+// deletedTickets returns the titles and details on a page of the deleted tickets.
+func (h *helpdesk) deletedTickets(user, query string) (string, table.Position) {
+	h.t.Helper()
+	r := h.requestBy(user, query)
+	page, err := h.log.deleted.With(h.tickets.StateOf(r)).Snapshot(r.Context(), h.rt)
+	must(h.t, err)
+	return joined(page.Rows, func(row table.DeletedRow) string { return row.Title + " / " + row.Detail }), page.Position
+}
+
+func TestDeletedRowsAreFilteredByAReferenceAndSearched(t *testing.T) {
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		const leak, smell = "Leak / Assignee id: Ben · Order id: Boiler", "Smell / Assignee id: Dee · Order id: Roof"
+		must(t, errorOf(deleteAs(h.workshop, "ben", h.tickets, "leak")))
+		must(t, errorOf(deleteAs(h.workshop, "ada", h.tickets, append(h.addTickets(130, 1), "smell")...)))
+		for _, c := range []struct{ user, query, rows string }{
+			{"ada", "order_id=boiler", leak},
+			{"ada", "order_id=ben", ""},
+			{"ada", "topic_ids=debt", leak},
+			{"ada", "q=SMELL+roof", smell},
+			{"ada", "q=smell&order_id=boiler", ""},
+			{"ada", "q=debt", leak},
+			{"ben", "q=debt", ""},
+			{"ben", "q=cold", leak},
+		} {
+			rows, _ := h.deletedTickets(c.user, c.query)
+			want(t, c.user+" with "+c.query, rows, c.rows)
+		}
+		_, at := h.deletedTickets("ada", "assignee_id=ben")
+		want(t, "first page", at, table.Position{Number: 1, PerPage: 25, Total: 50, HasMore: true})
+		rows, at := h.deletedTickets("ada", "assignee_id=ben&page=9")
+		want(t, "last page", at, table.Position{Number: 6, PerPage: 25, Total: 131})
+		want(t, "its rows", strings.Count(rows, "|")+1, 6)
+	})
+}
+
+func TestDeletedRowsWithOneTitleCanBeToldApart(t *testing.T) {
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		h.exec(`DROP INDEX tickets_unique_subject; UPDATE people SET name = 'Ben' WHERE id = 'dee'`)
+		h.exec(`INSERT INTO tickets (id, team_id, created, subject, assignee_id, order_id, status) VALUES
+			('a', 'acme', 1, 'Office', 'ben', 'roof', 'open'), ('b', 'acme', 2, 'Office', 'ben', 'roof', 'done'),
+			('c', 'acme', 3, 'Office', 'dee', 'roof', 'open'), ('d', 'acme', 4, 'Office', 'dee', 'roof', 'open')`)
+		must(t, errorOf(deleteAs(h.workshop, "ada", h.tickets, "a", "b", "c", "d")))
+		rows, _ := h.deletedTickets("ada", "")
+		const ben, dee = "Office / Assignee id: Ben (ben@example.com) · Order id: Roof · ", "Office / Assignee id: Ben (dee@example.com) · Order id: Roof · "
+		want(t, "rows", rows, ben+"Status: Open|"+ben+"Status: Done|"+dee+"#c|"+dee+"#d")
 	})
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
-// Change is one write in the history of a row. Only an Update has Fields and Lines.
+// Change is one write in the history of a row. The Fields and Lines of an Update are what it has changed. Those of a Restore are what has
+// not come back, with the lost values in From.
 type Change struct {
 	ID     string
 	Kind   WriteKind
@@ -23,7 +24,8 @@ type Change struct {
 }
 
 // FieldChange has two values of a field, as people have read them at the time: the label of a reference, and the name of a file. A viewer
-// who does not see all rows of a reference gets the label that they see now, or "Hidden".
+// who does not see all rows of a reference gets the label that they see now, or "Hidden". Two values that would read alike get a hint
+// in parentheses.
 type FieldChange struct {
 	Name, Label string // in JSON, and for people
 	From, To    string // "" for an empty field
@@ -50,6 +52,11 @@ type logPage struct {
 	Viewer Viewer `json:"viewer,omitzero"`
 	ID     string `json:"id,omitzero"` // of the row, or of the deletion
 	Page   int    `json:"page,omitzero"`
+
+	// These are as in a ListState.
+	Search  string `json:"search,omitzero"`
+	Filters string `json:"filters,omitzero"`
+	Me      string `json:"me,omitzero"`
 }
 
 func (p logPage) scopeID() string { return p.Scope }
@@ -105,7 +112,7 @@ func defineLog[T any](
 
 // With addresses a page of the history of a row, for views.Object. Its number counts from 1.
 func (h *History[S]) With(ref RowRef[S], page int) actors.Ref[Page[Change]] {
-	return actors.LiveQueryRef(h.Actor(), logPage{string(ref.Scope), ref.Viewer, ref.ID, page})
+	return actors.LiveQueryRef(h.Actor(), logPage{Scope: string(ref.Scope), Viewer: ref.Viewer, ID: ref.ID, Page: page})
 }
 
 // Definition implements actors.AnyType.

@@ -119,3 +119,30 @@ func TestHistoryHidesALabelThatJoinsAHiddenRow(t *testing.T) {
 		want(t, "boss", historyOf(w, "ada", w.notes, w.noteLog, "n", 1), "Ben update Call >Second at Roof")
 	})
 }
+
+func TestHistoryShowsNoChangeAsTwoEqualTexts(t *testing.T) {
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		change := func(assignments string) string {
+			must(t, write(h.workshop, "ada", h.tickets, func(ctx context.Context, tx *sql.Tx, rows table.Rows[ticket]) error {
+				return errorOf(rows.Set(ctx, tx, []string{"smell"}, assignments))
+			}))
+			return h.lastChange("ada", "smell")
+		}
+		h.exec(`UPDATE people SET name = 'Ben' WHERE id = 'dee'; UPDATE orders SET subject = 'Roof'; UPDATE topics SET name = 'Gas'`)
+		want(t, "two members", change("assignee_id = 'ben'"), "Ada update Assignee id Ben (dee@example.com)>Ben (ben@example.com)")
+		want(t, "entries with an address", h.count(`row_history WHERE changes LIKE '%@%'`), 0)
+		want(t, "rows without a detail", change("order_id = 'boiler'"), "Ada update Order id Roof>Roof (a different one)")
+		want(t, "an enum", change("status = 'Done'"), "Ada update Status Done (done)>Done")
+		want(t, "a space", change("subject = 'Smell '"), "Ada update Subject Smell>Smell  (a different one)")
+		must(t, h.setTopics("ada", "smell", "water"))
+		want(t, "tags", h.lastChange("ada", "smell"), "Ada update Topics Gas>Gas (a different one)")
+		wantPart(t, "seconds", change("due = '2027-03-31 23:59:30'"), "23:59:30)")
+
+		for _, content := range []string{"first", "second"} {
+			file := h.upload(content)
+			file.Name = "plan.pdf"
+			must(t, updateAs(h.workshop, "ada", h.orders, "roof", func(row *workOrder) { row.Scan = file }))
+		}
+		want(t, "files", firstLine(historyOf(h.workshop, "ada", h.orders, h.orderLog, "roof", 1)), "Ada update Scan plan.pdf>plan.pdf (a different one)")
+	})
+}

@@ -78,6 +78,9 @@ func (r Rows[T]) DeleteWithUndo(ctx context.Context, tx *sql.Tx, ids []string) (
 // Restore stores the deleted rows with the ids again, each with its id, its lines and its files, and returns their number. It does not
 // count a row that is back already. If one cannot be restored, the error tells the user what stands in the way.
 //
+// A row comes back without what no longer fits, such as a deleted tag or the value of a dropped column. Its history lists that, and in
+// a function of web.Write, a sentence about it follows the flash message.
+//
 // The rows that the function of OnWrite has deleted with one of them come back too. The Def needs History.
 func (r Rows[T]) Restore(ctx context.Context, tx *sql.Tx, ids []string) (int64, error) {
 	return r.rows.Restore(ctx, tx, ids)

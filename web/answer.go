@@ -132,6 +132,9 @@ func (p *post) flash(status int, result any) string {
 	if p.answer.FlashFor != nil {
 		message = cmp.Or(p.answer.FlashFor(p.r, result), message)
 	}
+	if len(p.notes) > 0 { // the joined text has no translation
+		message = strings.TrimSpace(p.live.say(p.r, message) + " " + strings.Join(p.notes, " "))
+	}
 	if p.effect == repeated && isBrowser { // after a double click, the user has not seen the first message
 		return strings.TrimSpace(textRepeated + " " + message)
 	}

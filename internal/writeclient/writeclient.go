@@ -1,5 +1,5 @@
 // Package writeclient carries the runtime in the context of a transaction that it has begun, so that package table can give it to the
-// function that sees a write.
+// function that sees a write. In the other direction, it carries the notes of package table to the answer of a submit.
 package writeclient
 
 import (

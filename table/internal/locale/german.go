@@ -62,6 +62,16 @@ var germanOfRows = map[string]string{
 }
 
 var germanOfRestores = map[string]string{
+	"Nothing was deleted, because so many records take too long. Select at most {count} at a time.": "" +
+		"Nichts wurde gelöscht, weil so viele Einträge zu lange dauern. Wählen Sie höchstens {count} auf einmal aus.",
+	"Nothing was restored, because so many records take too long. Restore them one by one from the deleted records.": "" +
+		"Nichts wurde wiederhergestellt, weil so viele Einträge zu lange dauern. Stellen Sie sie einzeln aus den gelöschten Einträgen wieder her.",
+	"“{name}” came back without {lost}. Its history says what is missing.": "" +
+		"„{name}“ ist ohne {lost} zurückgekommen. Der Verlauf des Eintrags zeigt, was fehlt.",
+	"{count} records came back incomplete, such as “{name}” without {lost}. Their histories say what is missing.": "" +
+		"{count} Einträge sind unvollständig zurückgekommen, etwa „{name}“ ohne {lost}. Ihre Verläufe zeigen, was fehlt.",
+	"{value} (a different one)": "{value} (nicht identisch)",
+
 	"Nothing was restored, because a record is no longer among the deleted ones.": "Nichts wurde wiederhergestellt, weil ein Eintrag nicht mehr unter den gelöschten ist.",
 	"“{name}” cannot be restored, because another record now has “{value}” as its “{field}”. Change that record first.": "" +
 		"„{name}“ lässt sich nicht wiederherstellen, weil jetzt ein anderer Eintrag „{value}“ als „{field}“ hat. Ändern Sie zuerst diesen Eintrag.",

@@ -5,7 +5,12 @@ import (
 	"crypto/rand"
 	"database/sql"
 	"slices"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
 )
+
+var textDeleteFewer = texts.New("Nothing was deleted, because so many records take too long. Select at most {count} at a time.")
 
 // Deletion is table.Deletion.
 type Deletion struct {
@@ -15,11 +20,47 @@ type Deletion struct {
 
 // Delete deletes rows. With a hook, it deletes each before it turns to the next, so that the hook never meets a row that is half deleted.
 func (r *Rows) Delete(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, error) {
+	return r.newDeleter(ctx, tx).deleteAll(ctx, tx, ids)
+}
+
+// DeleteWithUndo is Delete that fails without a history. It refuses so many rows that their restore might exceed the time limit.
+func (r *Rows) DeleteWithUndo(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, error) {
+	if err := r.CheckHistory(); err != nil {
+		return Deletion{}, err
+	}
 	d := r.newDeleter(ctx, tx)
+	if len(ids) > 1 {
+		d.budget = newBudget(ctx, shareOfDeletion)
+	}
+	return d.deleteAll(ctx, tx, ids)
+}
+
+// deleter is one call of Delete.
+type deleter struct {
+	*Rows
+	result Deletion
+	budget budget
+	cause  *write // the deletion whose hook has made the call, and with which these rows are restored, or nil
+}
+
+func (r *Rows) newDeleter(ctx context.Context, tx *sql.Tx) *deleter {
+	d := &deleter{Rows: new(*r), result: Deletion{ID: rand.Text()}}
+	if r.def.History {
+		d.keeps = newCatalog(tx)
+	}
+	if outer := outerWrites(ctx); len(outer) > 0 && !r.IsExisting() {
+		if last := outer[len(outer)-1]; last.all.keeps != nil && last.all.def.Users.Tables == r.def.Users.Tables {
+			d.cause, d.keeps = last, last.all.keeps
+		}
+	}
+	return d
+}
+
+func (d *deleter) deleteAll(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, error) {
 	ids, err := d.lockVisible(ctx, tx, ids)
-	hasHook := r.hook.Load() != nil
-	if err == nil && (hasHook || d.keeps) {
-		ids, err = r.Unnarrowed().referrersFirst(ctx, tx, ids)
+	hasHook := d.hook.Load() != nil
+	if err == nil && (hasHook || d.keeps != nil) {
+		ids, err = d.Unnarrowed().referrersFirst(ctx, tx, ids)
 	}
 	if err != nil {
 		return Deletion{}, err
@@ -32,35 +73,11 @@ func (r *Rows) Delete(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, 
 		if err := d.delete(ctx, tx, group, hasHook); err != nil {
 			return Deletion{}, err
 		}
-	}
-	return d.result, nil
-}
-
-// DeleteWithUndo is Delete that fails without a history.
-func (r *Rows) DeleteWithUndo(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, error) {
-	if err := r.CheckHistory(); err != nil {
-		return Deletion{}, err
-	}
-	return r.Delete(ctx, tx, ids)
-}
-
-// deleter is one call of Delete.
-type deleter struct {
-	*Rows
-	result  Deletion
-	catalog *catalog
-	cause   *write // the deletion whose hook has made the call, and with which these rows are restored, or nil
-}
-
-func (r *Rows) newDeleter(ctx context.Context, tx *sql.Tx) *deleter {
-	d := &deleter{Rows: new(*r), result: Deletion{ID: rand.Text()}, catalog: newCatalog(tx)}
-	if outer := outerWrites(ctx); len(outer) > 0 && !r.IsExisting() {
-		if last := outer[len(outer)-1]; last.all.keeps && last.all.def.Users.Tables == r.def.Users.Tables {
-			d.cause = last
+		if err := d.checkTime(int(d.result.Count)); err != nil {
+			return Deletion{}, err
 		}
 	}
-	d.keeps = r.def.History || d.cause != nil
-	return d
+	return d.result, nil
 }
 
 // delete deletes some rows with one statement. With a hook, it gets one row.
@@ -74,7 +91,7 @@ func (d *deleter) delete(ctx context.Context, tx *sql.Tx, ids []string, hasHook 
 			return err
 		}
 	}
-	kept, err := w.all.captureAll(ctx, d.catalog, ids)
+	kept, err := d.captureInTime(ctx, ids)
 	if err != nil {
 		return err
 	}
@@ -88,20 +105,41 @@ func (d *deleter) delete(ctx context.Context, tx *sql.Tx, ids []string, hasHook 
 	if err := w.callHook(ctx, tx, remove); err != nil {
 		return err
 	}
-	if err := remove(); err != nil {
+	if err := remove(); err != nil || len(kept) == 0 {
 		return err
 	}
-	for _, row := range kept {
-		row.With = w.deletedWith
-		entry, err := w.all.addDeleted(ctx, d.catalog, d.result.ID, row)
+	kept[0].With = w.deletedWith
+	entries, err := w.all.addDeleted(ctx, d.keeps, d.result.ID, kept)
+	if d.cause != nil {
+		d.cause.deletedWith = append(d.cause.deletedWith, entries...)
+	}
+	return err
+}
+
+// captureInTime copies locked rows before they are deleted, if they are to be kept.
+func (d *deleter) captureInTime(ctx context.Context, ids []string) (kept []keptRow, err error) {
+	if d.keeps == nil {
+		return nil, nil
+	}
+	for some := range slices.Chunk(ids, rowsPerStep) {
+		more, err := d.Unnarrowed().captureAll(ctx, d.keeps, some)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if d.cause != nil {
-			d.cause.deletedWith = append(d.cause.deletedWith, entry)
+		kept = append(kept, more...)
+		if err := d.checkTime(int(d.result.Count) + len(kept)/3); err != nil { // copying is about a third of the work
+			return nil, err
 		}
 	}
-	return nil
+	return kept, nil
+}
+
+// checkTime refuses the deletion if its budget is spent, and names a number of rows that fits. It gets the number that it has done.
+func (d *deleter) checkTime(done int) error {
+	if !d.budget.isSpent() {
+		return nil
+	}
+	return actors.Reject("too_many", d.locale.Say(textDeleteFewer, "{count}", d.locale.Count(d.budget.safeCount(done))))
 }
 
 // referrersFirst orders rows from the newest, except that each comes after those of them which refer to it.

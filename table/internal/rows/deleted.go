@@ -29,18 +29,6 @@ type deletedEntry struct {
 	Content  string `db:"content"`                // a keptRow as JSON
 }
 
-// keptRow is a deleted row, or one of its lines. It is stored.
-type keptRow struct {
-	Columns snapshot             `json:"columns"`
-	Title   shown                `json:"title"`
-	Shown   map[string]shown     `json:"shown"`           // the fields by their names in JSON, for the message of a refused restore
-	Lines   map[string][]keptRow `json:"lines,omitempty"` // by their table, also the links to its tags
-
-	Struct  string   `json:"struct,omitempty"`  // tells the Defs of its table apart
-	Deleted int64    `json:"deleted,omitempty"` // Unix nanoseconds; rows are restored in the opposite order
-	With    []string `json:"with,omitempty"`    // the ids of the entries for the rows that its hook has deleted
-}
-
 func (e deletedEntry) row() (row keptRow, err error) {
 	if err := json.Unmarshal([]byte(e.Content), &row); err != nil {
 		return row, fmt.Errorf("read the entry %s of deleted_rows: %w", e.ID, err)
@@ -48,107 +36,37 @@ func (e deletedEntry) row() (row keptRow, err error) {
 	return row, nil
 }
 
-// captureAll copies locked rows before they are deleted, if they are to be kept.
-func (r *Rows) captureAll(ctx context.Context, from *catalog, ids []string) (all []keptRow, err error) {
-	if !r.keeps {
-		return nil, nil
-	}
-	for _, id := range ids {
-		row := r.NewRow()
-		if err := r.Read(ctx, from.tx, id, row); err != nil {
-			return nil, err
-		}
-		found, err := from.read(ctx, r.def.Name, "id", id)
-		if err != nil {
-			return nil, err
-		}
-		if len(found) == 0 {
-			continue
-		}
-		kept, err := r.capture(ctx, from, row, found[id])
-		if err != nil {
-			return nil, err
-		}
-		kept.Struct, kept.Deleted = r.def.Row.String(), time.Now().UnixNano()
-		all = append(all, kept)
-	}
-	return all, nil
-}
-
-// capture returns a stored row with its lines and its tags.
-func (r *Rows) capture(ctx context.Context, from *catalog, row any, columns snapshot) (kept keptRow, err error) {
-	kept = keptRow{Columns: columns, Title: r.showTitle(row), Shown: map[string]shown{}, Lines: map[string][]keptRow{}}
-	for _, c := range Keep(r.recorded(), func(c Column) bool { return !c.Is("text") }) {
-		if kept.Shown[c.Name], err = r.show(ctx, from.tx, c, row); err != nil {
-			return kept, err
-		}
-	}
-	for _, field := range r.lines {
-		lines := r.ofLines(field)
-		found, err := from.read(ctx, lines.def.Name, lines.def.ParentColumn, r.idOf(row))
-		if err != nil {
-			return kept, err
-		}
-		for line := range pointersTo(field.In(row)) {
-			keptLine, err := lines.capture(ctx, from, line, found[lines.idOf(line)])
-			if err != nil {
-				return kept, err
-			}
-			kept.Lines[lines.def.Name] = append(kept.Lines[lines.def.Name], keptLine)
-		}
-	}
-	for _, f := range r.tags {
-		links, err := from.readAll(ctx, f.Name, f.RowColumn, r.idOf(row))
-		if err != nil {
-			return kept, err
-		}
-		for _, link := range links {
-			kept.Lines[f.Name] = append(kept.Lines[f.Name], keptRow{Columns: link})
-		}
-	}
-	return kept, nil
-}
-
-// files returns the descriptions of the files of a table's row, and of its lines.
-func (k keptRow) files(table string, columnsByTable map[string][]string) (descriptions []string) {
-	for _, column := range columnsByTable[table] {
-		if description := k.Columns.text(column); description != "" {
-			descriptions = append(descriptions, description)
-		}
-	}
-	for table, lines := range k.Lines {
-		for _, line := range lines {
-			descriptions = append(descriptions, line.files(table, columnsByTable)...)
-		}
-	}
-	return descriptions
-}
-
-// addDeleted adds a row to deleted_rows, and returns the id of its entry.
-func (r *Rows) addDeleted(ctx context.Context, from *catalog, deletion string, kept keptRow) (string, error) {
-	content, err := encode(kept)
-	if err != nil {
-		return "", err
-	}
+// addDeleted adds rows to deleted_rows and to the history, and returns the ids of their entries.
+func (r *Rows) addDeleted(ctx context.Context, from *catalog, deletion string, all []keptRow) ([]string, error) {
 	fileColumns, err := from.fileColumnsByTable(ctx)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	id := kept.Columns.text("id")
-	entry := deletedEntry{Table: r.def.Name, RowID: id, UserID: r.writer(ctx), Deletion: deletion, Title: kept.Title.Text, Content: content}
-	if _, err := r.deleted.In(r.scope).Insert(ctx, from.tx, &entry); err != nil {
-		return "", r.explainLog(r.deleted, err)
+	var entries []any
+	var changes []rowDifference
+	for _, kept := range all {
+		content, err := encode(kept)
+		if err != nil {
+			return nil, err
+		}
+		entry := deletedEntry{Table: r.def.Name, RowID: kept.id(), UserID: r.writer(ctx), Deletion: deletion, Title: kept.Title.Text, Content: content}
+		entries, changes = append(entries, &entry), append(changes, rowDifference{id: kept.id()})
 	}
-	for _, file := range kept.files(r.def.Name, fileColumns) {
-		const hold = `INSERT INTO deleted_row_files (deleted_id, file) VALUES ($1, $2) ON CONFLICT DO NOTHING`
-		if _, err := statement.Write(ctx, from.tx, hold, []any{entry.ID, file}); err != nil {
-			return "", err
+	ids, err := r.deleted.In(r.scope).InsertAll(ctx, from.tx, entries)
+	if err != nil {
+		return nil, r.explainLog(r.deleted, err)
+	}
+	var held [][]any
+	for i, kept := range all {
+		for _, file := range kept.files(r.def.Name, fileColumns) {
+			held = append(held, []any{ids[i], file})
 		}
 	}
-	if !r.def.History {
-		return entry.ID, nil
+	err = statement.WriteLists(ctx, from.tx, "INSERT INTO deleted_row_files (deleted_id, file) VALUES ", " ON CONFLICT DO NOTHING", held)
+	if err != nil || !r.def.History {
+		return ids, err
 	}
-	return entry.ID, r.addToHistory(ctx, from.tx, id, Delete, difference{})
+	return ids, r.addToHistory(ctx, from.tx, Delete, changes...)
 }
 
 // Transactor begins transactions.

@@ -7,9 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
-
-	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
 // Users is table.Users.
@@ -31,7 +28,7 @@ type historyEntry struct {
 	Changes string `db:"changes"` // a difference as JSON
 }
 
-// difference is what a write has changed. It is stored.
+// difference is what a write has changed, or what a restore has not brought back. It is stored.
 type difference struct {
 	Fields []fieldDifference `json:"fields,omitempty"`
 	Lines  []lineDifference  `json:"lines,omitempty"`
@@ -45,10 +42,20 @@ type fieldDifference struct {
 
 type lineDifference struct {
 	Kind   Kind              `json:"kind"`
-	Name   string            `json:"name"` // of the parent's slice
+	Name   string            `json:"name"` // of the parent's slice, or else of the table
 	Title  shown             `json:"title"`
 	Fields []fieldDifference `json:"fields,omitempty"`
+
+	IsApart bool `json:"apart,omitempty"` // it is no line, but a row that a hook has deleted with this one
 }
+
+// rowDifference is the difference of the row with an id.
+type rowDifference struct {
+	id string
+	difference
+}
+
+func (d difference) isEmpty() bool { return len(d.Fields)+len(d.Lines) == 0 }
 
 // record adds a finished write to the history, unless it has changed no field and no line. An update within a write of the same row is a
 // part of that one.
@@ -57,37 +64,64 @@ func (w *write) record(ctx context.Context, tx *sql.Tx) error {
 	if !r.def.History || w.kind == Update && w.isWithin(ctx, func(outer *write) bool { return outer.kind != Restore || outer.isAbsent }) {
 		return nil
 	}
-	var changed difference
+	changed := w.lost
 	if w.kind == Update {
 		after := r.NewRow()
 		exists, err := r.read(ctx, tx, w.id, after)
 		if err != nil || !exists {
 			return err
 		}
-		if changed, err = r.compare(ctx, tx, w.before, after); err != nil || len(changed.Fields)+len(changed.Lines) == 0 {
+		if changed, err = r.compare(ctx, tx, w.before, after); err != nil || changed.isEmpty() {
 			return err
 		}
 	}
-	return r.addToHistory(ctx, tx, w.id, w.kind, changed)
+	return r.addToHistory(ctx, tx, w.kind, rowDifference{w.id, changed})
 }
 
-// addToHistory needs the lock of the row.
-func (r *Rows) addToHistory(ctx context.Context, tx *sql.Tx, id string, kind Kind, changed difference) error {
-	document, err := encode(changed)
-	if err != nil {
-		return err
-	}
-	entry := historyEntry{Table: r.def.Name, RowID: id, UserID: r.writer(ctx), Kind: string(kind), Changes: document}
+// addToHistory adds an entry for each of some different rows. It needs their locks.
+func (r *Rows) addToHistory(ctx context.Context, tx *sql.Tx, kind Kind, changes ...rowDifference) (err error) {
+	var numbers map[string]int64
 	if kind != Insert {
-		last := r.historyOf(id).sql
-		last.Select = "coalesce(max(h.number), 0)"
-		if entry.Number, err = statement.Value[int64](ctx, tx, last); err != nil {
+		if numbers, err = r.lastNumbers(ctx, tx, changes); err != nil {
 			return r.explainLog(r.history, err)
 		}
 	}
-	entry.Number++
-	_, err = r.history.In(r.scope).Insert(ctx, tx, &entry)
+	var entries []any
+	for _, changed := range changes {
+		document, err := encode(changed.difference)
+		if err != nil {
+			return err
+		}
+		entries = append(entries, &historyEntry{
+			Table: r.def.Name, RowID: changed.id, Number: numbers[changed.id] + 1, UserID: r.writer(ctx), Kind: string(kind), Changes: document,
+		})
+	}
+	_, err = r.history.In(r.scope).InsertAll(ctx, tx, entries)
 	return r.explainLog(r.history, err)
+}
+
+// lastNumbers returns the number of the newest entry of each row, by its id.
+func (r *Rows) lastNumbers(ctx context.Context, tx *sql.Tx, rows []rowDifference) (map[string]int64, error) {
+	numbers := map[string]int64{}
+	for some := range slices.Chunk(rows, idsPerRead) {
+		var ids []string
+		for _, row := range some {
+			ids = append(ids, row.id)
+		}
+		q := r.historyOf(ids...).sql
+		q.Select, q.Order = "h.row_id, max(h.number)", " GROUP BY h.row_id"
+		err := q.Each(ctx, tx, "", func(result *sql.Rows) error {
+			var id string
+			var number int64
+			err := result.Scan(&id, &number)
+			numbers[id] = number
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return numbers, nil
 }
 
 // encode returns JSON in which & and < stay as they are, so that an operator's SQL finds a name that has them.
@@ -107,8 +141,10 @@ func (r *Rows) explainLog(log *Table, err error) error {
 	return fmt.Errorf("keep the history of %s in %s, which needs the column %s: %w", r.def.Name, log.def.Name, r.scopeColumn, err)
 }
 
-func (r *Rows) historyOf(id string) *Query {
-	return r.history.In(r.scope).Select().Where("h.table_name = ?", []any{r.def.Name}).Refers("h.row_id", id)
+func (r *Rows) historyOf(ids ...string) *Query {
+	q := r.history.In(r.scope).Select().Where("h.table_name = ?", []any{r.def.Name})
+	q.sql.WhereIn("h.row_id", q.sql.BindIDs(0, ids...))
+	return q
 }
 
 // compare returns how two states of a row differ.
@@ -138,6 +174,7 @@ func (r *Rows) compareFields(ctx context.Context, tx *sql.Tx, before, after any)
 		if field.To, err = r.show(ctx, tx, c, after); err != nil {
 			return nil, err
 		}
+		r.addExactValues(c, &field, before, after)
 		fields = append(fields, field)
 	}
 	return fields, nil
@@ -148,7 +185,7 @@ func (r *Rows) compareLines(ctx context.Context, tx *sql.Tx, field linesField, b
 	add := func(kind Kind, from, to, named any) error {
 		fields, err := r.compareFields(ctx, tx, from, to)
 		if err == nil && (len(fields) > 0 || kind != Update) {
-			changed = append(changed, lineDifference{kind, field.Name, r.showTitle(named), fields})
+			changed = append(changed, lineDifference{Kind: kind, Name: field.Name, Title: r.showTitle(named), Fields: fields})
 		}
 		return err
 	}
@@ -179,80 +216,4 @@ func (t *Table) recorded() []Column {
 		return !c.IsExpression && !c.isManaged && c.Name != "-" && !strings.EqualFold(c.DB, t.scopeColumn) &&
 			(t.def.ParentColumn == "" || !strings.EqualFold(c.DB, t.def.ParentColumn) && !strings.EqualFold(c.DB, "position"))
 	})
-}
-
-// Change is table.Change.
-type Change struct {
-	ID           string
-	Kind         Kind
-	Time         time.Time
-	UserID, User string
-	Fields       []FieldChange
-	Lines        []LineChange
-}
-
-// FieldChange is table.FieldChange.
-type FieldChange struct {
-	Name, Label string
-	From, To    string
-}
-
-// LineChange is table.LineChange.
-type LineChange struct {
-	Kind        Kind
-	Name, Label string
-	Title       string
-	Fields      []FieldChange
-}
-
-// History returns a page of the changes of a row, from the newest. It has none if the viewer does not see the row.
-func (r *Rows) History(ctx context.Context, tx *sql.Tx, id string, page int) ([]Change, Position, error) {
-	if visible, err := r.idsOf(ctx, tx, r.among(id)); err != nil || len(visible) == 0 {
-		return nil, Position{Number: 1, PerPage: rowsPerPage}, err
-	}
-	var entries []historyEntry
-	q := r.historyOf(id)
-	q.sql.Order = " ORDER BY h.number DESC, h.id"
-	at, err := q.Page(ctx, tx, page, &entries)
-	if err != nil {
-		return nil, at, r.explainLog(r.history, err)
-	}
-	var changes []Change
-	reader := newReader(tx)
-	for _, e := range entries {
-		var changed difference
-		if err := json.Unmarshal([]byte(e.Changes), &changed); err != nil {
-			return nil, at, fmt.Errorf("read the entry %s of row_history: %w", e.ID, err)
-		}
-		changes = append(changes, Change{
-			ID: e.ID, Kind: Kind(e.Kind), Time: time.UnixMicro(e.Created).UTC(), UserID: e.UserID, User: reader.user(ctx, r, e.UserID),
-			Fields: r.fieldChanges(ctx, reader, changed.Fields), Lines: r.lineChanges(ctx, reader, changed.Lines),
-		})
-	}
-	return changes, at, reader.err
-}
-
-// fieldChanges leaves out the fields that the struct no longer has.
-func (r *Rows) fieldChanges(ctx context.Context, reader *reader, fields []fieldDifference) (changes []FieldChange) {
-	for _, f := range fields {
-		if c, ok := r.Column(f.Name); ok {
-			changes = append(changes, FieldChange{c.Name, r.LabelOf(r.LabelColumn(c)), reader.text(ctx, r, c, f.From), reader.text(ctx, r, c, f.To)})
-		}
-	}
-	return changes
-}
-
-func (r *Rows) lineChanges(ctx context.Context, reader *reader, lines []lineDifference) (changes []LineChange) {
-	for _, line := range lines {
-		i := slices.IndexFunc(r.lines, func(field linesField) bool { return field.Name == line.Name })
-		if i < 0 {
-			continue
-		}
-		of := r.ofLines(r.lines[i])
-		changes = append(changes, LineChange{
-			Kind: line.Kind, Name: line.Name, Label: r.LabelOf(r.lines[i].Column),
-			Title: reader.title(ctx, of, line.Title), Fields: of.fieldChanges(ctx, reader, line.Fields),
-		})
-	}
-	return changes
 }

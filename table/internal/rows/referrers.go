@@ -122,9 +122,18 @@ func (r *Rows) checkUnusedAmong(ctx context.Context, tx *sql.Tx, q statement.Que
 	return actors.Reject("in_use", strings.Join(reasons, " "))
 }
 
-func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) ([]referrer, error) {
-	// A restore brings back the lines and the tags, and nothing else that a cascade has deleted or changed.
-	return r.readReferrers(ctx, tx, r.keeps || r.IsExisting() && !r.def.Existing.AllowsCascade)
+func (r *Rows) referrers(ctx context.Context, tx *sql.Tx) (found []referrer, err error) {
+	if r.keeps == nil {
+		return r.readReferrers(ctx, tx, r.IsExisting() && !r.def.Existing.AllowsCascade)
+	}
+	found, isKnown := r.keeps.referrers[r.Table]
+	if !isKnown {
+		// A restore brings back the lines and the tags, and nothing else that a cascade has deleted or changed.
+		if found, err = r.readReferrers(ctx, tx, true); err == nil {
+			r.keeps.referrers[r.Table] = found
+		}
+	}
+	return found, err
 }
 
 // readReferrers returns the referrers by their names. With cascades, it includes the foreign keys that would delete or change their rows.
@@ -156,7 +165,7 @@ func (r *Rows) usedBy(q statement.Query, by referrer, deleted []string) statemen
 		refers += " AND " + r.id.SQL("referrer") + " NOT IN " + q.BindIDs(r.keyType(), deleted...)
 	}
 	for _, field := range r.lines {
-		if r.keeps && by.Table == field.table.def.Name {
+		if r.keeps != nil && by.Table == field.table.def.Name {
 			refers += " AND (referrer." + statement.Quote(field.table.def.ParentColumn) + " IN " + q.BindIDs(0, deleted...) + ") IS NOT TRUE"
 		}
 	}

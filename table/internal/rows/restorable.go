@@ -21,120 +21,110 @@ func (r *Rows) restorable() *Query {
 	return q
 }
 
-// visibleOnes returns up to a number of the entries whose rows the viewer would see if they were restored.
-func (r *Rows) visibleOnes(ctx context.Context, tx *sql.Tx, q *Query, limit int) (visible []deletedEntry, err error) {
+// deletedRow is an entry of deleted_rows with its content.
+type deletedRow struct {
+	keptRow
+	entry deletedEntry
+}
+
+// readDeleted returns the rows of a query of deleted_rows. The limit is a result of statement.Limit, or "".
+func (r *Rows) readDeleted(ctx context.Context, tx *sql.Tx, q *Query, limit string) ([]deletedRow, error) {
 	var entries []deletedEntry
-	if err := q.All(ctx, tx, &entries); err != nil || !r.sight.Narrows(r.def.Name) {
-		return entries, r.explainLog(r.deleted, err)
-	}
-	from := newCatalog(tx)
-	for _, e := range entries {
-		isVisible, err := r.wouldSee(ctx, from, e)
-		if err != nil {
-			return nil, err
-		}
-		if isVisible {
-			if visible = append(visible, e); len(visible) == limit {
-				break
-			}
-		}
-	}
-	return visible, nil
-}
-
-// wouldSee asks the table's condition about a deleted row, as if it were back with all that was deleted with it.
-func (r *Rows) wouldSee(ctx context.Context, from *catalog, e deletedEntry) (isVisible bool, err error) {
-	kept, err := e.row()
+	err := q.sql.Each(ctx, tx, limit, func(result *sql.Rows) error { return scanAppend(result, r.deleted.columns, &entries) })
 	if err != nil {
-		return false, err
+		return nil, r.explainLog(r.deleted, err)
 	}
-	p := pendingRow{keptRow: kept, rows: r}
-	if p.with, err = r.deletedWith(ctx, from.tx, kept, readEntry); err != nil {
-		return false, err
-	}
-	byTable := map[string][]keptRow{}
-	for _, back := range p.flattened() {
-		byTable[back.rows.def.Name] = append(byTable[back.rows.def.Name], back.keptRow)
-		for table, lines := range back.Lines {
-			byTable[table] = append(byTable[table], lines...)
-		}
-	}
-	var q statement.Query
-	var standIns []statement.StandIn
-	alias, condition := r.sight.Condition(&q, r.def.Name)
-	for _, table := range slices.Sorted(maps.Keys(byTable)) {
-		if !statement.Mentions(condition, table) {
-			continue
-		}
-		all, err := from.standIn(ctx, &q, table, "TRUE", byTable[table]...)
-		if err != nil {
-			return false, err
-		}
-		standIns = append(standIns, statement.StandIn{Table: table, Select: all})
-	}
-	row, err := from.standIn(ctx, &q, r.def.Name, "FALSE", kept)
-	if err != nil {
-		return false, err
-	}
-	find := "SELECT 1 FROM (" + row + ") AS " + alias + " WHERE " + condition
-	err = statement.Each(ctx, from.tx, statement.WithStandIns(find, standIns), q.Args, func(*sql.Rows) error {
-		isVisible = true
-		return nil
-	})
-	return isVisible, err
+	return decodeAll(entries)
 }
 
-// DeletedRow is table.DeletedRow.
-type DeletedRow struct {
-	ID, Title    string
-	Time         time.Time
-	UserID, User string
-}
-
-// Deleted returns a page of the rows that the viewer can restore.
-func (r *Rows) Deleted(ctx context.Context, tx *sql.Tx, page int) ([]DeletedRow, Position, error) {
-	var entries []deletedEntry
-	var at Position
-	var err error
-	if r.sight.Narrows(r.def.Name) {
-		counted := (min(max(page, 1), maxPage) + 1) * rowsPerPage
-		entries, err = r.visibleOnes(ctx, tx, r.restorable(), counted+1)
-		at = Position{PerPage: rowsPerPage, Total: min(len(entries), counted), HasMore: len(entries) > counted}
-		at.Number = max(min(page, (at.Total+rowsPerPage-1)/rowsPerPage), 1)
-		entries = entries[(at.Number-1)*rowsPerPage : min(at.Number*rowsPerPage, len(entries))]
-	} else {
-		at, err = r.restorable().Page(ctx, tx, page, &entries)
-		err = r.explainLog(r.deleted, err)
-	}
-	if err != nil {
-		return nil, at, err
-	}
-	found, err := r.describeDeleted(ctx, tx, entries)
-	return found, at, err
-}
-
-// DeletedBy returns all rows of a deletion that the viewer can restore, as one page.
-func (r *Rows) DeletedBy(ctx context.Context, tx *sql.Tx, deletion string) ([]DeletedRow, Position, error) {
-	q := r.restorable()
-	q.sql.Where("d.deletion IN " + q.sql.BindIDs(0, deletion))
-	entries, err := r.visibleOnes(ctx, tx, q, -1)
-	if err != nil {
-		return nil, Position{}, err
-	}
-	found, err := r.describeDeleted(ctx, tx, entries)
-	return found, Position{Number: 1, PerPage: max(len(found), rowsPerPage), Total: len(found)}, err
-}
-
-func (r *Rows) describeDeleted(ctx context.Context, tx *sql.Tx, entries []deletedEntry) (found []DeletedRow, err error) {
-	reader := newReader(tx)
+func decodeAll(entries []deletedEntry) (rows []deletedRow, err error) {
 	for _, e := range entries {
 		kept, err := e.row()
 		if err != nil {
 			return nil, err
 		}
-		found = append(found, DeletedRow{
-			ID: e.RowID, Title: reader.title(ctx, r, kept.Title), Time: time.UnixMicro(e.Created).UTC(), UserID: e.UserID, User: reader.user(ctx, r, e.UserID),
-		})
+		e.Content = ""
+		rows = append(rows, deletedRow{kept, e})
 	}
-	return found, reader.err
+	return rows, nil
+}
+
+// visibleOnes returns those rows of a query that the viewer would see if they were restored.
+func (r *Rows) visibleOnes(ctx context.Context, tx *sql.Tx, q *Query) ([]deletedRow, error) {
+	all, err := r.readDeleted(ctx, tx, q, "")
+	if err != nil {
+		return nil, err
+	}
+	return r.keepVisible(ctx, newCatalog(tx), all)
+}
+
+// keepVisible asks the table's condition about each deleted row, as if it were back with all that was deleted with it. It asks about many
+// rows at once if the condition reads no table of those.
+func (r *Rows) keepVisible(ctx context.Context, from *catalog, rows []deletedRow) ([]deletedRow, error) {
+	if !r.sight.Narrows(r.def.Name) {
+		return rows, nil
+	}
+	_, condition := r.sight.Condition(new(statement.Query), r.def.Name)
+	isVisible := map[string]bool{}
+	var plain []keptRow
+	for _, row := range rows {
+		back, err := r.backWith(ctx, from.tx, row.keptRow)
+		if err != nil {
+			return nil, err
+		}
+		maps.DeleteFunc(back, func(table string, _ []keptRow) bool { return !statement.Mentions(condition, table) })
+		if len(back) == 0 {
+			plain = append(plain, row.keptRow)
+		} else if err := r.markVisible(ctx, from, isVisible, back, row.keptRow); err != nil {
+			return nil, err
+		}
+	}
+	for some := range slices.Chunk(plain, rowsPerStep) {
+		if err := r.markVisible(ctx, from, isVisible, nil, some...); err != nil {
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(rows, func(row deletedRow) bool { return !isVisible[row.id()] }), nil
+}
+
+// backWith returns a deleted row and all that its restore would store, by table.
+func (r *Rows) backWith(ctx context.Context, tx *sql.Tx, kept keptRow) (map[string][]keptRow, error) {
+	p := &pendingRow{keptRow: kept, rows: r}
+	p.Lines = maps.Clone(p.Lines) // the next call can add to them
+	if err := r.addDeletedWith(ctx, tx, p, p.With, readEntries); err != nil {
+		return nil, err
+	}
+	byTable := map[string][]keptRow{}
+	for _, back := range flattened(p) {
+		byTable[back.rows.def.Name] = append(byTable[back.rows.def.Name], back.keptRow)
+		for table, lines := range back.Lines {
+			byTable[table] = append(byTable[table], lines...)
+		}
+	}
+	return byTable, nil
+}
+
+// markVisible adds the ids of those deleted rows to a set that meet the table's condition while some rows are back in their tables.
+func (r *Rows) markVisible(ctx context.Context, from *catalog, isVisible map[string]bool, back map[string][]keptRow, rows ...keptRow) error {
+	var q statement.Query
+	var standIns []statement.StandIn
+	alias, condition := r.sight.Condition(&q, r.def.Name)
+	for _, table := range slices.Sorted(maps.Keys(back)) {
+		all, err := from.standIn(ctx, &q, table, "TRUE", back[table]...)
+		if err != nil {
+			return err
+		}
+		standIns = append(standIns, statement.StandIn{Table: table, Select: all})
+	}
+	asked, err := from.standIn(ctx, &q, r.def.Name, "FALSE", rows...)
+	if err != nil {
+		return err
+	}
+	find := "SELECT " + alias + ".id FROM (" + asked + ") AS " + alias + " WHERE " + condition
+	return statement.Each(ctx, from.tx, statement.WithStandIns(find, standIns), q.Args, func(result *sql.Rows) error {
+		var id string
+		err := result.Scan(&id)
+		isVisible[id] = true
+		return err
+	})
 }

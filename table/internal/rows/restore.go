@@ -16,8 +16,17 @@ import (
 type pendingRow struct {
 	keptRow
 	rows     *Rows
-	with     []pendingRow // those that its hook has deleted, from the last
-	isHidden bool         // a hook has deleted it, and the user may be unable to see it
+	with     []*pendingRow // those that its hook has deleted, from the last
+	isHidden bool          // a hook has deleted it, and the user may be unable to see it
+	lost     difference    // what does not come back, apart from the losses of those in with
+}
+
+// restorer is one call of Restore.
+type restorer struct {
+	*Rows
+	to       *catalog
+	budget   budget
+	presence map[rowKey]presence // of the rows to which the pending ones refer, as far as it is known
 }
 
 // Restore stores deleted rows again, all or none, and returns their number. The rows that their hooks have deleted come back with them.
@@ -25,22 +34,26 @@ func (r *Rows) Restore(ctx context.Context, tx *sql.Tx, ids []string) (int64, er
 	if err := cmp.Or(r.CheckHistory(), r.checkWritable()); err != nil {
 		return 0, err
 	}
+	s := &restorer{Rows: r, to: newCatalog(tx), presence: map[rowKey]presence{}}
+	if len(ids) > 1 {
+		s.budget = newBudget(ctx, shareOfRestore)
+	}
 	pending, err := r.takeDeleted(ctx, tx, ids)
 	if err != nil {
 		return 0, err
 	}
-	slices.SortStableFunc(pending, func(a, b pendingRow) int { return cmp.Compare(b.Deleted, a.Deleted) })
-	to := newCatalog(tx)
-	err = inPasses(ctx, tx, pending, func(p pendingRow) error {
-		return inPasses(ctx, tx, p.flattened(), func(one pendingRow) error { return one.insert(ctx, to, one) }, nil)
-	}, func(p pendingRow) error { return p.finish(ctx, to) })
+	slices.SortStableFunc(pending, func(a, b *pendingRow) int { return cmp.Compare(b.Deleted, a.Deleted) })
+	if err := s.fitAll(ctx, flattened(pending...)); err != nil {
+		return 0, err
+	}
+	err = s.storeAll(ctx, pending)
 	if refused, ok := errors.AsType[refusedRow](err); ok {
 		err = refused.explain(ctx, tx)
 	}
 	if err != nil {
 		return 0, err
 	}
-	return int64(len(pending)), nil
+	return int64(len(pending)), r.forMessages(ctx).noteLosses(ctx, tx, pending)
 }
 
 // CheckHistory returns an error unless the table has a history.
@@ -51,90 +64,43 @@ func (t *Table) CheckHistory() error {
 	return nil
 }
 
-// takeDeleted removes the rows with the ids from deleted_rows. It skips one that is back already.
-func (r *Rows) takeDeleted(ctx context.Context, tx *sql.Tx, ids []string) (taken []pendingRow, err error) {
-	q := r.restorable()
-	q.sql.WhereIn("d.row_id", q.sql.BindIDs(0, ids...))
-	entries, err := r.visibleOnes(ctx, tx, q, -1)
-	if err != nil {
-		return nil, err
+// storeAll stores many rows with each statement, or one row if a hook must see each before the next. It then repeats the steps that the
+// database has refused, row by row.
+func (s *restorer) storeAll(ctx context.Context, pending []*pendingRow) error {
+	size := rowsPerStep
+	if s.hook.Load() != nil {
+		size = 1
 	}
-	missing := slices.Compact(slices.Sorted(slices.Values(ids)))
-	slices.SortFunc(entries, func(a, b deletedEntry) int { return cmp.Compare(a.ID, b.ID) }) // two restores lock in the same order
-	for _, e := range entries {
-		count, err := statement.Write(ctx, tx, `DELETE FROM deleted_rows WHERE id = $1`, []any{e.ID})
+	var refused []*pendingRow
+	for step := range slices.Chunk(pending, size) {
+		err := s.tryTogether(ctx, flattened(step...)...)
+		if statement.IsRefusal(err) {
+			refused, err = append(refused, step...), nil
+		} else if err == nil {
+			err = s.finishAll(ctx, step...)
+		}
 		if err != nil {
-			return nil, err
-		}
-		if count == 0 { // another transaction has taken it
-			continue
-		}
-		kept, err := e.row()
-		if err != nil {
-			return nil, err
-		}
-		taken, missing = append(taken, pendingRow{keptRow: kept, rows: r}), slices.DeleteFunc(missing, func(id string) bool { return id == e.RowID })
-	}
-	for i := range taken {
-		if taken[i].with, err = r.deletedWith(ctx, tx, taken[i].keptRow, takeEntry); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	back, err := r.idsOf(ctx, tx, r.among(missing...))
-	if err == nil && len(back) < len(missing) {
-		err = actors.Reject("gone", r.locale.Say(textNotRestorable))
-	}
-	return taken, err
+	return inPasses(ctx, s.to.tx, refused, func(p *pendingRow) error {
+		return inPasses(ctx, s.to.tx, flattened(p), func(one *pendingRow) error { return s.insert(ctx, one) }, nil)
+	}, func(p *pendingRow) error { return s.finishAll(ctx, p) })
 }
 
-// These statements return an entry of deleted_rows.
-const (
-	readEntry = `SELECT id, table_name, content FROM deleted_rows WHERE id = $1`
-	takeEntry = `DELETE FROM deleted_rows WHERE id = $1 RETURNING id, table_name, content`
-)
-
-// deletedWith returns the rows that the hook of a row has deleted. It skips one that is back already, and one whose table has no Def any more.
-func (r *Rows) deletedWith(ctx context.Context, tx *sql.Tx, of keptRow, query string) (with []pendingRow, err error) {
-	for _, id := range slices.Backward(of.With) {
-		entries, err := ReadAll[deletedEntry](ctx, tx, query, id)
-		if err != nil {
-			return nil, err
-		}
-		if len(entries) == 0 {
-			continue
-		}
-		kept, err := entries[0].row()
-		if err != nil {
-			return nil, err
-		}
-		t := r.def.Users.Tables.writerOf(entries[0].Table, kept.Struct)
-		if t == nil {
-			continue
-		}
-		p := pendingRow{keptRow: kept, rows: t.In(kept.Columns.text(t.scopeColumn)), isHidden: r.sight.Narrows(t.def.Name)}
-		p.rows.user, p.rows.sight = r.user, r.sight
-		if p.with, err = r.deletedWith(ctx, tx, kept, query); err != nil {
-			return nil, err
-		}
-		with = append(with, p)
-	}
-	return with, nil
-}
-
-// flattened returns the row, and all that were deleted with it.
-func (p pendingRow) flattened() []pendingRow {
-	all := []pendingRow{p}
-	for _, other := range p.with {
-		all = append(all, other.flattened()...)
+// flattened returns rows, each with all that were deleted with it.
+func flattened(rows ...*pendingRow) (all []*pendingRow) {
+	for _, p := range rows {
+		all = append(append(all, p), flattened(p.with...)...)
 	}
 	return all
 }
 
 // inPasses calls insert for each row, and then finish, which may be nil. Rows can refer to each other, so it undoes an insert that returns
 // a refusedRow, and tries it again while others succeed.
-func inPasses(ctx context.Context, tx *sql.Tx, pending []pendingRow, insert, finish func(pendingRow) error) error {
+func inPasses(ctx context.Context, tx *sql.Tx, pending []*pendingRow, insert, finish func(*pendingRow) error) error {
 	for len(pending) > 0 {
-		var again []pendingRow
+		var again []*pendingRow
 		var refusals []refusedRow
 		for _, p := range pending {
 			err := statement.Try(ctx, tx, func() error { return insert(p) })
@@ -159,53 +125,84 @@ func inPasses(ctx context.Context, tx *sql.Tx, pending []pendingRow, insert, fin
 	return nil
 }
 
-// insert stores the row itself or one of its lines.
-func (p pendingRow) insert(ctx context.Context, to *catalog, part pendingRow) error {
-	if err := to.insert(ctx, part.rows.def.Name, part.Columns); statement.IsRefusal(err) {
-		return refusedRow{err, p, part}
-	} else if err != nil {
-		return err
+// tryTogether stores rows and then their lines, or nothing if the database refuses one.
+func (s *restorer) tryTogether(ctx context.Context, pending ...*pendingRow) error {
+	if s.budget.isSpent() {
+		return actors.Reject("too_many", s.locale.Say(textRestoreFewer))
 	}
-	for _, field := range part.rows.lines {
-		for _, line := range part.Lines[field.table.def.Name] {
-			if err := p.insert(ctx, to, pendingRow{keptRow: line, rows: part.rows.ofLines(field)}); err != nil {
-				return err
-			}
-		}
+	var rows, lines []placed
+	for _, p := range pending {
+		rows, lines = append(rows, placed{p.rows.def.Name, p.Columns}), append(lines, p.placedLines()...)
 	}
-	return p.insertOtherLines(ctx, to, part)
+	return statement.Try(ctx, s.to.tx, func() error { return s.to.insert(ctx, append(rows, lines...)...) })
 }
 
-// insertOtherLines stores the links to tags, and the lines that the Def lacks, as in the previous build during a deploy. It skips those
-// whose tag or table is gone.
-func (p pendingRow) insertOtherLines(ctx context.Context, to *catalog, part pendingRow) error {
-	for _, table := range slices.Sorted(maps.Keys(part.Lines)) {
-		if slices.ContainsFunc(part.rows.lines, func(field linesField) bool { return field.table.def.Name == table }) {
-			continue
+// placedLines returns the lines of a row and the links to its tags, also those that the Def lacks, as in the previous build during a deploy.
+func (k keptRow) placedLines() (all []placed) {
+	for _, table := range slices.Sorted(maps.Keys(k.Lines)) {
+		for _, line := range k.Lines[table] {
+			all = append(append(all, placed{table, line.Columns}), line.placedLines()...)
 		}
-		l, err := to.layoutOf(ctx, table)
-		lines := part.Lines[table]
-		if f := part.rows.tagsIn(table); f != nil && err == nil {
-			lines, err = f.withoutDeletedTags(ctx, to.tx, lines)
+	}
+	return all
+}
+
+// insert stores one row with its lines, if need be without the references that can be empty. Otherwise it finds the part that the database
+// refuses.
+func (s *restorer) insert(ctx context.Context, p *pendingRow) error {
+	err := s.tryTogether(ctx, p)
+	if statement.ViolationOf(err).Kind == statement.ForeignKey {
+		if err := s.emptyGoneReferences(ctx, p); err != nil {
+			return err
 		}
-		for _, line := range lines {
-			if err == nil && len(l.columns) > 0 {
-				err = to.insert(ctx, table, line.Columns)
-			}
-		}
-		if statement.IsRefusal(err) {
+		err = s.tryTogether(ctx, p)
+	}
+	if !statement.IsRefusal(err) {
+		return err
+	}
+	for _, part := range p.parts() {
+		if err := s.to.insert(ctx, placed{part.rows.def.Name, part.Columns}); statement.IsRefusal(err) {
 			return refusedRow{err, p, part}
 		} else if err != nil {
 			return err
 		}
 	}
-	return nil
+	return refusedRow{err, p, p} // the cause is a link, or a line that the Def lacks
+}
+
+// parts returns the row, and those of its lines that the Def has.
+func (p *pendingRow) parts() []*pendingRow {
+	parts := []*pendingRow{p}
+	for _, field := range p.rows.lines {
+		lines := p.rows.ofLines(field)
+		for _, line := range p.Lines[lines.def.Name] {
+			parts = append(parts, &pendingRow{keptRow: line, rows: lines})
+		}
+	}
+	return parts
+}
+
+// finishAll calls the hooks of rows that are back, and adds the restore to their histories.
+func (s *restorer) finishAll(ctx context.Context, back ...*pendingRow) error {
+	var plain []rowDifference
+	for _, p := range back {
+		if s.hook.Load() == nil && len(p.with) == 0 {
+			plain = append(plain, rowDifference{p.id(), p.lost})
+		} else if err := p.finish(ctx, s.to); err != nil {
+			return err
+		}
+	}
+	if len(plain) == 0 {
+		return nil
+	}
+	return s.addToHistory(ctx, s.to.tx, Restore, plain...)
 }
 
 // finish calls the hooks of the rows that are back with this one, and then its own. The row was captured before those were deleted, so
 // what their hooks do to it, such as adding to a total, is taken back.
-func (p pendingRow) finish(ctx context.Context, to *catalog) error {
-	w := p.rows.newWrite(Restore, p.Columns.text("id"), nil, p.rows.NewRow())
+func (p *pendingRow) finish(ctx context.Context, to *catalog) error {
+	w := p.rows.newWrite(Restore, p.id(), nil, p.rows.NewRow())
+	w.lost = p.allLost()
 	if len(p.with) > 0 {
 		absent := *w
 		absent.isAbsent = true

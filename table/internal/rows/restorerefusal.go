@@ -13,6 +13,7 @@ import (
 
 var (
 	textNotRestorable  = texts.New("Nothing was restored, because a record is no longer among the deleted ones.")
+	textRestoreFewer   = texts.New("Nothing was restored, because so many records take too long. Restore them one by one from the deleted records.")
 	textRestoreTaken   = texts.New("“{name}” cannot be restored, because another record now has “{value}” as its “{field}”. Change that record first.")
 	textRestoreExists  = texts.New("“{name}” cannot be restored, because such a record already exists.")
 	textRestoreMissing = texts.New("“{name}” cannot be restored, because “{value}” in its field “{field}” was deleted.")
@@ -22,12 +23,12 @@ var (
 // refusedRow is the error of a row, or of one of its lines, that the database does not take back.
 type refusedRow struct {
 	error
-	row, cause pendingRow // cause is the row itself, or its line
+	row, cause *pendingRow // cause is the row itself, or its line
 }
 
-func (p pendingRow) refersToOneOf(others []pendingRow) bool {
+func (p *pendingRow) refersToOneOf(others []*pendingRow) bool {
 	for _, value := range p.Shown {
-		if value.ID != "" && slices.ContainsFunc(others, func(other pendingRow) bool { return other.Columns.text("id") == value.ID }) {
+		if value.ID != "" && slices.ContainsFunc(others, func(other *pendingRow) bool { return other.id() == value.ID }) {
 			return true
 		}
 	}
@@ -52,7 +53,7 @@ func (e refusedRow) findCause(ctx context.Context, tx *sql.Tx) (code, text strin
 		if of.isUniqueIndex(v, c) {
 			return "taken", textRestoreTaken, c, nil
 		}
-		if source, id := of.def.References[c.Name], e.cause.Shown[c.Name].ID; v.Kind == statement.ForeignKey && source != nil && id != "" {
+		if source, id := of.def.References[c.Name], e.cause.Shown[c.Name].ID; v.Kind == statement.ForeignKey && source != nil && id != "" && e.cause.Columns.text(c.DB) != "" {
 			q := statement.Query{Select: "TRUE", From: statement.Quote(source.Table), ID: statement.Quote(source.keyColumn())}
 			q.WhereKey(source.Key, id)
 			if exists, err := statement.Value[bool](ctx, tx, q); err != nil || !exists {

@@ -25,7 +25,7 @@ type Rows struct {
 	ofUser *visibility.Sight // the sight that Unnarrowed has removed
 	fault  error             // of finding the user's role; each statement returns it
 
-	keeps   bool               // rows are deleted so that they can be restored
+	keeps   *catalog           // is nil unless rows are deleted so that they can be restored
 	checked map[reference]bool // the references that one write has found right, or nil
 }
 

@@ -27,12 +27,14 @@ type shown struct {
 	ID   string `json:"id,omitempty"` // of the row whose label the text is
 
 	Tags []shown `json:"tags,omitempty"` // in place of both
+
+	IsSecret bool `json:"secret,omitempty"` // no page has shown the value, so only an operator may read it
 }
 
 // show returns the value of a column in a row that was read with all its labels.
 func (r *Rows) show(ctx context.Context, tx *sql.Tx, c Column, row any) (shown, error) {
 	field, source := c.In(row), r.def.References[c.Name]
-	switch label := r.LabelColumn(c); {
+	switch {
 	case c.IsFile():
 		return shown{Text: c.file(row).Name}, nil
 	case c.tags != nil:
@@ -43,7 +45,8 @@ func (r *Rows) show(ctx context.Context, tx *sql.Tx, c Column, row any) (shown, 
 		return value, nil
 	case source == nil || field.IsZero():
 		return shown{Text: r.Display(c, row)}, nil
-	case label.IsExpression: // it also has the label of a row that is no longer among the choices
+	}
+	if label := r.LabelColumn(c); label.IsExpression { // it also has the label of a row that is no longer among the choices
 		return shown{Text: r.locale.Title(label.In(row).Interface()), ID: field.String()}, nil
 	}
 	found, err := source.find(ctx, tx, nil, lookupOf(r.scope, field.String()))
@@ -104,14 +107,14 @@ func (t *Table) LabelColumn(reference Column) Column {
 
 // reader turns stored values into texts for one viewer. It asks for each label once, and keeps its first error.
 type reader struct {
-	tx     *sql.Tx
-	labels map[reference]string
-	users  map[string]string
-	err    error
+	tx      *sql.Tx
+	choices map[reference][]Choice
+	users   map[string]string
+	err     error
 }
 
 func newReader(tx *sql.Tx) *reader {
-	return &reader{tx: tx, labels: map[reference]string{}, users: map[string]string{}}
+	return &reader{tx: tx, choices: map[reference][]Choice{}, users: map[string]string{}}
 }
 
 // text returns a value of a column. A viewer who does not see all rows of a reference gets the label that they see now, or none.
@@ -129,15 +132,24 @@ func (rd *reader) text(ctx context.Context, r *Rows, c Column, value shown) stri
 	case source == nil: // the field is no longer a reference
 		return r.locale.Say(TextHidden)
 	}
-	key := reference{source, value.ID}
-	if rd.labels[key] == "" && rd.err == nil {
-		var found []Choice
-		found, rd.err = source.find(ctx, rd.tx, r.sight, lookupOf(r.scope, value.ID))
-		if rd.labels[key] = r.locale.Say(TextHidden); len(found) > 0 {
-			rd.labels[key] = found[0].Label
-		}
+	if found, ok := rd.choice(ctx, r, source, value.ID); ok {
+		return found.Label
 	}
-	return rd.labels[key]
+	return r.locale.Say(TextHidden)
+}
+
+// choice finds the row of a source with an id, and reports whether the viewer sees it now. The result has its detail.
+func (rd *reader) choice(ctx context.Context, r *Rows, source *Source, id string) (Choice, bool) {
+	key := reference{source, id}
+	if _, isKnown := rd.choices[key]; !isKnown && rd.err == nil && (r.scope != "" || !source.NeedsScope) {
+		q := source.query(lookupOf(r.scope, id))
+		q.Lens = r.sight
+		rd.choices[key], rd.err = source.read(ctx, rd.tx, q, 1)
+	}
+	if len(rd.choices[key]) == 0 {
+		return Choice{}, false
+	}
+	return rd.choices[key][0], true
 }
 
 // title is text for the title of a row. It hides one whose expression may have read a row that the viewer does not see.

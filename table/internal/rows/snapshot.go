@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"encoding/base64"
 	"fmt"
+	"log/slog"
 	"reflect"
 	"slices"
 	"strconv"
@@ -86,12 +87,23 @@ func (v *rawValue) argument() any {
 
 // text returns a column's value, or "" for NULL.
 func (s snapshot) text(column string) string {
+	if value := s[column]; value != nil {
+		return value.Text
+	}
 	for name, value := range s {
 		if value != nil && strings.EqualFold(name, column) {
 			return value.Text
 		}
 	}
 	return ""
+}
+
+func (s snapshot) setNull(column string) {
+	for name := range s {
+		if strings.EqualFold(name, column) {
+			s[name] = nil
+		}
+	}
 }
 
 // layout has the columns that a table has now.
@@ -101,15 +113,20 @@ type layout struct {
 	dialect sqldialect.Dialect
 }
 
+func (l layout) has(column string) bool {
+	return slices.ContainsFunc(l.columns, func(stored StoredColumn) bool { return stored.Name == column })
+}
+
 // catalog reads what one operation needs of the database's catalog, each part once.
 type catalog struct {
 	tx          *sql.Tx
 	layouts     map[string]layout
+	referrers   map[*Table][]referrer
 	fileColumns map[string][]string // by table; nil until it is read
 }
 
 func newCatalog(tx *sql.Tx) *catalog {
-	return &catalog{tx: tx, layouts: map[string]layout{}}
+	return &catalog{tx: tx, layouts: map[string]layout{}, referrers: map[*Table][]referrer{}}
 }
 
 func (c *catalog) layoutOf(ctx context.Context, table string) (layout, error) {
@@ -135,9 +152,9 @@ func (c *catalog) fileColumnsByTable(ctx context.Context) (_ map[string][]string
 	return c.fileColumns, err
 }
 
-// read returns the rows of a table in which a column has an id, by their own ids.
-func (c *catalog) read(ctx context.Context, table, column, id string) (map[string]snapshot, error) {
-	all, err := c.readAll(ctx, table, column, id)
+// read returns the rows of a table in which a column has one of some ids, by their own ids.
+func (c *catalog) read(ctx context.Context, table, column string, ids ...string) (map[string]snapshot, error) {
+	all, err := c.readAll(ctx, table, column, ids...)
 	found := map[string]snapshot{}
 	for _, row := range all {
 		found[row.text("id")] = row
@@ -146,7 +163,7 @@ func (c *catalog) read(ctx context.Context, table, column, id string) (map[strin
 }
 
 // readAll is read for a table whose rows need no ids.
-func (c *catalog) readAll(ctx context.Context, table, column, id string) (found []snapshot, _ error) {
+func (c *catalog) readAll(ctx context.Context, table, column string, ids ...string) (found []snapshot, _ error) {
 	l, err := c.layoutOf(ctx, table)
 	if err != nil {
 		return nil, err
@@ -162,7 +179,7 @@ func (c *catalog) readAll(ctx context.Context, table, column, id string) (found 
 		}
 	}
 	q := statement.Query{Select: strings.Join(selected, ", "), From: statement.Quote(l.table)}
-	q.Where(statement.Quote(column)+" = ?", id)
+	q.Where(statement.Quote(column) + " IN " + q.BindIDs(0, ids...))
 	err = q.Each(ctx, c.tx, "", func(result *sql.Rows) error {
 		err, row := result.Scan(targets...), snapshot{}
 		for i, stored := range l.columns {
@@ -174,27 +191,47 @@ func (c *catalog) readAll(ctx context.Context, table, column, id string) (found 
 	return found, err
 }
 
-// insert stores a row again. A column that is newer than the snapshot gets its default.
-func (c *catalog) insert(ctx context.Context, table string, row snapshot) error {
-	l, err := c.layoutOf(ctx, table)
-	if err != nil {
-		return err
+// placed is a row with the name of its table.
+type placed struct {
+	table string
+	row   snapshot
+}
+
+// insert stores rows again, with few statements. It begins with the table of the first one. A column that is newer than a snapshot gets
+// its default.
+func (c *catalog) insert(ctx context.Context, rows ...placed) error {
+	var starts []string
+	byStart := map[string][][]any{}
+	for _, p := range rows {
+		l, err := c.layoutOf(ctx, p.table)
+		if err != nil {
+			return err
+		}
+		start, values := l.insertOf(p.row)
+		if byStart[start] == nil {
+			starts = append(starts, start)
+		}
+		byStart[start] = append(byStart[start], values)
 	}
+	for _, start := range starts {
+		slog.DebugContext(ctx, "write rows", "sql", start+"...")
+		if err := statement.WriteLists(ctx, c.tx, start, "", byStart[start]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// insertOf returns the INSERT for a row up to its list of values, and those values.
+func (l layout) insertOf(row snapshot) (start string, values []any) {
 	var names []string
-	var values []any
 	for _, stored := range l.columns {
 		if value, ok := row[stored.Name]; ok && !stored.IsGenerated {
 			names, values = append(names, statement.Quote(stored.Name)), append(values, value.argument())
 		}
 	}
-	insert := "INSERT INTO " + statement.Quote(l.table) + " (" + strings.Join(names, ", ") + ")"
-	if l.dialect == sqldialect.Postgres {
-		insert += " OVERRIDING SYSTEM VALUE" // of an identity column
-	}
-	var q statement.Query
-	insert += " VALUES " + q.BindList(values)
-	_, err = statement.Write(ctx, c.tx, insert, q.Args)
-	return err
+	overriding := l.dialect.Choose("", " OVERRIDING SYSTEM VALUE") // of an identity column
+	return "INSERT INTO " + statement.Quote(l.table) + " (" + strings.Join(names, ", ") + ")" + overriding + " VALUES ", values
 }
 
 // reset gives a stored row the values of its snapshot again.

@@ -163,7 +163,7 @@ func (r *Rows) remove(ctx context.Context, tx *sql.Tx, ids []string) (count int6
 	if len(ids) == 0 {
 		return 0, nil
 	}
-	if r.IsExisting() || r.keeps {
+	if r.IsExisting() || r.keeps != nil {
 		if err := r.checkDeletable(ctx, tx, ids); err != nil {
 			return 0, err
 		}

@@ -231,19 +231,6 @@ func (t *Table) tagsIn(table string) *tagsField {
 	return nil
 }
 
-// withoutDeletedTags returns those of a deleted row's links whose tags still exist.
-func (f *tagsField) withoutDeletedTags(ctx context.Context, tx *sql.Tx, links []keptRow) ([]keptRow, error) {
-	var ids []string
-	for _, link := range links {
-		ids = append(ids, f.source.Key.IDOf(link.Columns.text(f.TagColumn)))
-	}
-	key := statement.Quote(f.source.keyColumn())
-	q := statement.Query{Select: "CAST(" + key + " AS text)", From: statement.Quote(f.source.Table), ID: key}
-	q.WhereKey(f.source.Key, ids...)
-	found, err := statement.Values[string](ctx, tx, q, "")
-	return slices.DeleteFunc(slices.Clone(links), func(link keptRow) bool { return !slices.Contains(found, link.Columns.text(f.TagColumn)) }), err
-}
-
 // TagIDs returns the ids in a column that HasTagIDs.
 func (c Column) TagIDs(row any) []string { return c.tags.idsIn(row) }
 

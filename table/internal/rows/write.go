@@ -34,13 +34,14 @@ type write struct {
 	stored any // the row as the database has it, or nil if it has none
 	row    any // as it will be stored
 
-	isAbsent    bool     // see meetsAbsentRow
-	deletedWith []string // the entries of deleted_rows that the hook of a deletion has added
+	isAbsent    bool       // see meetsAbsentRow
+	deletedWith []string   // the entries of deleted_rows that the hook of a deletion has added
+	lost        difference // what a restore has not brought back
 }
 
 func (r *Rows) newWrite(kind Kind, id string, stored, row any) *write {
 	all := r.Unnarrowed()
-	all.checked, all.keeps = map[reference]bool{}, false
+	all.checked, all.keeps = map[reference]bool{}, nil
 	return &write{all: all, kind: kind, id: id, before: r.NewRow(), stored: stored, row: row}
 }
 
@@ -138,7 +139,7 @@ func (r *Rows) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments st
 // lockVisible locks rows, and returns the ids of those that the viewer sees, each once and from the oldest. It leaves both to the
 // statement that writes if that needs no more.
 func (r *Rows) lockVisible(ctx context.Context, tx *sql.Tx, ids []string) ([]string, error) {
-	if err := r.checkWritable(); err != nil || !r.isObserved() && !r.keeps && !r.sight.Narrows(r.def.Name) {
+	if err := r.checkWritable(); err != nil || !r.isObserved() && r.keeps == nil && !r.sight.Narrows(r.def.Name) {
 		return ids, err
 	}
 	if err := r.lock(ctx, tx, ids); err != nil {

@@ -58,7 +58,7 @@ func (terms Terms) callFinds(q *statement.Query, columns []string) string {
 	isASCII := "search_is_ascii(CAST(" + strings.Join(columns, " AS text)) AND search_is_ascii(CAST(") + " AS text))"
 	array := hint("CAST(? AS text[])")
 	arguments := []string{joinTexts(columns[:1]), joinTexts(columns[1:]), "?", hint(isASCII), array, array, array}
-	return q.Bind("search_finds("+strings.Join(arguments, ", ")+")", lines, arrayOf(terms, patternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
+	return q.Bind("search_finds("+strings.Join(arguments, ", ")+")", lines, arrayOf(terms, PatternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
 }
 
 // IsEmpty reports whether a text has nothing to search for.
@@ -88,7 +88,7 @@ func hint(expression string) string {
 func Patterns(search string) []string {
 	var patterns []string
 	for _, term := range TermsOf(search) {
-		patterns = append(patterns, patternOf(term))
+		patterns = append(patterns, PatternOf(term))
 	}
 	return patterns
 }
@@ -141,7 +141,8 @@ func partsOf(word string) []string {
 
 var likeEscaper = strings.NewReplacer(`\`, `\\`, "%", `\%`, "_", `\_`)
 
-func patternOf(term string) string {
+// PatternOf returns the pattern of LIKE for the texts that contain a term.
+func PatternOf(term string) string {
 	return "%" + likeEscaper.Replace(term) + "%"
 }
 

@@ -144,6 +144,30 @@ func (s *Rules) Concern(tables []string) bool {
 	return slices.ContainsFunc(tables, func(table string) bool { return !s.byTable[table].IsEmpty() })
 }
 
+// HideMoreOf reports whether a role can see all rows of a known table, and not all of another one. The other "" stands for any table.
+func (s *Rules) HideMoreOf(other, known string) bool {
+	if s == nil {
+		return false
+	}
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	roles := []string{"\x00"} // stands for the roles that no rule names
+	for _, rule := range s.byTable {
+		roles = slices.AppendSeq(append(roles, rule.Readers...), maps.Keys(rule.Visible))
+	}
+	for _, role := range slices.Compact(slices.Sorted(slices.Values(roles))) {
+		if s.condition(s.byTable[known], role) != "" {
+			continue
+		}
+		for table, rule := range s.byTable {
+			if (other == "" || other == table) && s.condition(rule, role) != "" {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // condition returns the SQL for the rows of a table that a role sees, or "" for all rows. It reads other tables without their rules.
 func (s *Rules) condition(rule Rule, role string) string {
 	if role == "" && rule.namesRoles() || rule.Readers != nil && !slices.Contains(rule.Readers, role) {
