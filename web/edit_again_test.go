@@ -72,3 +72,18 @@ func TestE2_ConflictAtADependentSelectShowsTheStoredOption(t *testing.T) {
 	stays.submit(422, "<q>(empty)</q>").set("_ls_choice:color", "mine").submit(303)
 	s.want(patron{Name: "main", Color: "red"})
 }
+
+func TestE2_ConflictSaysThatAValueWithTheSameLabelIsAnotherOne(t *testing.T) {
+	const options = `<option value="none">None</option><option value="ben1">Ben</option><option value="ben2">Ben</option>`
+	s := newEditSite(t, patron{Color: "none", Loans: []patronLoan{retitled(loanA, "none")}}, func(w *editTemplate, p patron) {
+		w.field(`<input @>`, "name", p.Name)
+		w.field(`<select @>`+options+`</select>`, "color", p.Color)
+		for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+			w.field(`<input type="hidden" @>`, row.Name("id"), loan.ID)
+			w.field(`<select @>`+options+`</select>`, row.Name("title"), loan.Title)
+		}
+	})
+	tab := s.open().set("name", "Ada King").set("color", "ben1").set("loans.0.title", "ben1")
+	s.change(func(p *patron) { p.Name, p.Color, p.Loans = "Ada  King", "ben2", []patronLoan{retitled(loanA, "ben2")} })
+	tab.submit(422, "<q>Ada  King (not the same as yours)</q>", "has saved: <q>Ben (not the same as yours)</q>", "(Ben): <q>Ben (not the same as yours)</q>")
+}

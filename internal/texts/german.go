@@ -168,6 +168,7 @@ var German = map[string]string{
 	"Someone else has changed a row that you have removed: {value}":                                 "Jemand anderes hat eine Zeile geändert, die Sie entfernt haben: {value}",
 	"Your changes were checked together with the saved rows: {value}":                               "Ihre Änderungen wurden zusammen mit den gespeicherten Zeilen geprüft: {value}",
 	"Row {row} may be saved already, as: {value}":                                                   "Zeile {row} ist vielleicht schon gespeichert, als: {value}",
+	"{value} (not the same as yours)":                                                               "{value} (nicht dasselbe wie bei Ihnen)",
 	"Someone else has changed “{label}” in the meantime.":                                           "Jemand anderes hat „{label}“ inzwischen geändert.",
 	"This form was out of date. Please check “{label}” and send it again.":                          "Dieses Formular war nicht mehr aktuell. Bitte prüfen Sie „{label}“ und senden Sie es erneut.",
 	"This form belongs to another record. Please load the page again.":                              "Dieses Formular gehört zu einem anderen Datensatz. Bitte laden Sie die Seite neu.",

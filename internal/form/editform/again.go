@@ -83,7 +83,8 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 			if disputes := r.disputesOf(q, f.Name); len(disputes) > 0 {
 				again.Conflicts = append(again.Conflicts, r.conflictOfParts(q, sent, disputes, stored, translate)...)
 			} else if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
-				again.Conflicts = append(again.Conflicts, Conflict{Field: f.Name, Stored: pristine.textOf(f.Name, translate), Token: r.form.write(f.Name, mine)})
+				saved := tellFromEntry(pristine.textOf(f.Name, translate), f, pristine.controls[f.Name], r.controls[f.Name], q.values[f.Name], translate)
+				again.Conflicts = append(again.Conflicts, Conflict{Field: f.Name, Stored: saved, Token: r.form.write(f.Name, mine)})
 			} else if r.hasUnseenReason(q, f.Name) {
 				again.Conflicts = append(again.Conflicts, Conflict{Field: f.Name, Stored: stored.textOf(f.Name, translate)})
 			}

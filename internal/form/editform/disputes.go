@@ -153,6 +153,11 @@ func (r *Rendering) conflictOfParts(q *Request, sent *sentField, disputes []edit
 			part.Label = translate(form.Of(r.form.Record).Label(rowName(sent.Name, 0) + "." + d.Cell))
 		}
 		part.Stored = cmp.Or(stored.textOfPart(sent.Field, d, translate), r.textOfPart(sent.Field, d, translate), translate(textEmpty))
+		if at := stored.fields[sent.Name].rowWith(d.ID).Index; d.Kind == edit.ChangedCell && at != noRow {
+			saved, offered := stored.controls[sent.Name].rows[at][d.Cell], r.controls[sent.Name].rows[indexes[d.Row]][d.Cell]
+			entry := q.values[sent.Name].rows[indexes[d.Row]][d.Cell]
+			part.Stored = tellFromEntry(part.Stored, edit.FieldsOf(sent.Row).Named(d.Cell), saved, offered, entry, translate)
+		}
 		parts = append(parts, part)
 	}
 	if len(parts) == 0 {
