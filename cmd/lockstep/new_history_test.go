@@ -33,7 +33,10 @@ func (b *starterBrowser) useHistory() {
 	b.clickToOtherPage(`.page-header a[href$="/deleted"]`)
 	b.WaitText("tbody th", "Mill & Sons")
 	b.inspect("deleted")
+	b.Type("[role=search] [name=q]", "sons")
+	b.WaitText("#total", "1–1 of 1")
 	b.Click("tbody button")
 	b.WaitText("[data-ls-flash] p", "The customer is restored.")
+	b.Click(".deleted-rows a.button")
 	b.WaitText("tbody th", "Babbage") // of typeUnderDeletedRow
 }

@@ -138,3 +138,41 @@ func TestDeletedAccountLeavesNoNameInAHistory(t *testing.T) {
 	sitetest.Want(t, "documents with his name", s.Count(named), 0)
 	sitetest.Want(t, "the filter finds his rows", strings.Contains(ada.Load(allTickets).Text("select[name=assignee_id]"), "A former user"), true)
 }
+
+func TestRestoreSaysWhatHasNotComeBack(t *testing.T) {
+	t.Parallel()
+	s, ada, _ := siteWithTickets(t, "member")
+	s.Exec(`DELETE FROM photos`)
+	for _, open := range withAndWithoutJavaScript(ada) {
+		s.Exec(`ALTER TABLE tickets ADD COLUMN phone text`)
+		s.Exec(`UPDATE tickets SET phone = '123'`)
+		ada.Load(allTickets + "/roof/photos?edit-row=1").Form("#delete").Submit()
+		s.Exec(`ALTER TABLE tickets DROP COLUMN phone`)
+		page := open(allTickets + "/deleted")
+		page.Form("#deleted-roof form").Submit()
+		sitetest.Want(t, "flash", page.Flash(), "The ticket is restored. “Roof” came back without Phone. Its history says what is missing.")
+	}
+
+	page := ada.Load(allTickets + "/pump/photos?edit-row=1")
+	page.Form("#delete").Submit()
+	s.Exec(`DELETE FROM clients`)
+	page.Form("#undo form").Press("Undo")
+	sitetest.Want(t, "flash of Undo", page.Flash(), "1 ticket is restored. “Pump” came back without Client “Secret mill”. Its history says what is missing.")
+	sitetest.Want(t, "history", textsOf(ada.Load(allTickets+"/pump"), "#row-history dt, #row-history .lost"), "Client, Secret mill")
+}
+
+func TestDeletedOnATabHasOnlyItsRowsAndASearch(t *testing.T) {
+	t.Parallel()
+	s, ada, _ := siteWithTickets(t, "member")
+	s.Exec(`UPDATE photos SET caption = 'Front'`)
+	ada.Load(allPhotos).Form("#selection").Fill("ids", "valve", "tile").Press("Delete")
+	page := ada.Load(allTickets + "/pump/photos")
+	page.Goto(page.Find(`.tab-buttons a[href*="/deleted"]`)[0].Attr("href"))
+	sitetest.Want(t, "rows of the tab", textsOf(page, "tbody [data-label=Details]"), "Ticket: Pump")
+	sitetest.Want(t, "the way back", page.Find(".crumb")[0].Attr("href"), allTickets+"/pump/photos")
+
+	page.Goto(page.Find(".deleted-rows .note a")[0].Attr("href"))
+	sitetest.Want(t, "all rows", textsOf(page, "tbody [data-label=Details]"), "Ticket: Pump, Ticket: Roof")
+	page.Form("form[role=search]").Fill("q", "roof").Submit()
+	sitetest.Want(t, "found rows", textsOf(page, "tbody [data-label=Details]"), "Ticket: Roof")
+}

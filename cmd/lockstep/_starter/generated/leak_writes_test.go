@@ -171,8 +171,11 @@ func (w *world) noteDeletion(by *worldUser, deletion string, rows []*worldRow) {
 	}
 }
 
+// refersToDeleted ignores the client of a ticket, which is optional and cannot be restored.
 func (row *worldRow) refersToDeleted() bool {
-	return slices.ContainsFunc([]*worldRow{row.parent, row.line}, func(to *worldRow) bool { return to != nil && to.deletedBy != nil })
+	return slices.ContainsFunc([]*worldRow{row.parent, row.line}, func(to *worldRow) bool {
+		return to != nil && to.deletedBy != nil && to.table != worldClients
+	})
 }
 
 // restore posts a deleted row to a team.
@@ -181,6 +184,9 @@ func (w *world) restore(u *worldUser, team *worldTeam, row *worldRow) {
 	path := "/" + row.table.name + pickOne(w, "/restore", "/deleted")
 	if w.post(u, team, path, map[string]any{"ids": []string{row.id}}, status); status == http.StatusOK {
 		w.noteDeletion(nil, "", []*worldRow{row})
+		if row.parent != nil && row.parent.deletedBy != nil {
+			row.parent = nil
+		}
 	}
 	w.noteCommit()
 }
