@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	gomail "github.com/wneessen/go-mail"
 
@@ -28,6 +29,10 @@ type smtpServer struct {
 	mechanisms atomic.Value // the string that it offers
 	logins     atomic.Int32 // AUTH commands so far
 	received   chan delivery
+
+	refusal      atomic.Value // its answer to each recipient but ada, unless that is nil or ""
+	refusals     atomic.Int32 // such answers so far
+	confirmAfter time.Duration
 }
 
 type delivery struct {
@@ -91,6 +96,10 @@ func (s *smtpServer) converse(conn net.Conn) {
 			if strings.Contains(argument, "gone@") {
 				reply = "550 no such user as gone@example.com"
 			}
+			if refusal, _ := s.refusal.Load().(string); refusal != "" && !strings.Contains(argument, "ada@") {
+				s.refusals.Add(1)
+				reply = refusal
+			}
 		case "DATA":
 			_ = text.PrintfLine("354 go on")
 			message, err := mail.ReadMessage(text.DotReader())
@@ -100,6 +109,7 @@ func (s *smtpServer) converse(conn net.Conn) {
 			body, _ := io.ReadAll(quotedprintable.NewReader(message.Body))
 			d.body = string(body)
 			s.received <- d
+			time.Sleep(s.confirmAfter)
 		case "QUIT":
 			reply = "221 bye"
 		}

@@ -164,7 +164,7 @@ func TestMigrationsOfTeamsFollowADroppedTableOfTheirName(t *testing.T) {
 	f.write("migrations/21000101000000_mine.sql", "CREATE TABLE teams (id text); CREATE INDEX memberships_by_user ON teams (id); DROP TABLE teams;")
 	got := regexp.MustCompile(`migrations/\S+`).FindAllString(f.generate(firstOfATeam), -1)
 	want := strings.Fields(`migrations/21000101000001_teams.sql migrations/21000101000002_team_history.sql
-		migrations/21000101000003_team_roles.sql migrations/21000101000004_customers.sql`)
+		migrations/21000101000003_team_roles.sql migrations/21000101000004_undelivered_invitations.sql migrations/21000101000005_customers.sql`)
 	if !slices.Equal(got, want) {
 		t.Errorf("created %v, want %v", got, want)
 	}

@@ -147,7 +147,7 @@ func (a *App) sendEmailChangeLink(ctx context.Context, job actors.JobCall[EmailL
 	if err := a.db.exec(ctx, insert, digest(token), acc.id, acc.passwordVersion, job.In.NewEmail, time.Now().Add(linkLifetime).Unix()); err != nil {
 		return fmt.Errorf("store the link: %w", err)
 	}
-	return a.config.mailer.send(ctx, message{
+	return a.sendToTypedAddress(ctx, job.Attempt, message{
 		to:      job.In.NewEmail,
 		subject: "Confirm your new address for " + appName,
 		body:    fmt.Sprintf(emailChangeText, a.config.baseURL+"/link?for=email&token="+token),

@@ -9,12 +9,15 @@ import (
 	"net/url"
 	"os"
 	"strconv"
-	"strings"
+	"time"
 
 	"github.com/wneessen/go-mail"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
+
+// smtpTimeout is how long the server may take to accept an e-mail. Some scan it first. An attempt at a job has a minute.
+const smtpTimeout = 50 * time.Second
 
 // message is an e-mail in plain text.
 type message struct {
@@ -75,7 +78,7 @@ func newSMTPMailer(address, from string) (*smtpMailer, error) {
 }
 
 func smtpOptions(server *url.URL) ([]mail.Option, error) {
-	var options []mail.Option
+	options := []mail.Option{mail.WithTimeout(smtpTimeout), mail.WithoutRset()} // a connection has one e-mail
 	switch {
 	case server.Scheme == "smtps":
 		options = append(options, mail.WithPort(465), mail.WithSSL())
@@ -121,10 +124,5 @@ func (s *smtpMailer) send(ctx context.Context, m message) error {
 	if err == nil || msg.IsDelivered() {
 		return nil // an error at the end of the connection is no reason to send it again
 	}
-	failure := errors.New(strings.ReplaceAll(err.Error(), m.to, "RECIPIENT")) // the error of a job is logged
-	refusal, ok := errors.AsType[*mail.SendError](err)
-	if ok && refusal.Reason == mail.ErrSMTPRcptTo && refusal.ErrorCode() >= 500 {
-		return actors.Permanent(failure) // the server will never accept this recipient
-	}
-	return failure
+	return explainFailure(err, m.to)
 }

@@ -178,7 +178,7 @@ func (a *App) sendInvitation(ctx context.Context, job actors.JobCall[InvitationK
 				return fmt.Errorf("find out whether the address may register: %w", err)
 			}
 			body := fmt.Sprintf(invitationText, in.Sender, a.config.baseURL, job.In.Email, advice)
-			return a.config.mailer.send(ctx, message{to: job.In.Email, subject: "An invitation to a team on " + appName, body: body})
+			return a.deliverInvitation(ctx, job, message{to: job.In.Email, subject: "An invitation to a team on " + appName, body: body})
 		}
 	}
 	return nil

@@ -46,7 +46,7 @@ type MembershipOverview struct {
 	Team     TeamID
 	TeamName string
 	Members  []Membership
-	Invited  []Invitation
+	Invited  []OpenInvitation
 }
 
 func (o MembershipOverview) hasOwner(userID string) bool {
@@ -99,6 +99,7 @@ func membershipFeature() Feature {
 		Jobs: func(a *App) []actors.JobExecutor {
 			return []actors.JobExecutor{
 				SendInvitation.By(a.sendInvitation),
+				SendUndeliveredNotice.By(a.sendUndeliveredNotice),
 				DeleteExpiredInvitations.By(a.deleteExpiredInvitations),
 				DestroyTeamActors.By(a.destroyTeamActors),
 				LogTeamChange.By(logTeamChange),
@@ -147,8 +148,8 @@ func listMemberships(ctx context.Context, tx *sql.Tx, team TeamID) (MembershipOv
 	if err != nil {
 		return MembershipOverview{}, err
 	}
-	const listInvited = `SELECT email, role FROM invitations WHERE team_id = $1 AND expires > $2 AND ` + senderIsTeamOwner + ` ORDER BY email`
-	invited, err := table.ReadAll[Invitation](ctx, tx, listInvited, team, time.Now().Unix())
+	const listInvited = `SELECT email, role, undelivered FROM invitations WHERE team_id = $1 AND expires > $2 AND ` + senderIsTeamOwner + ` ORDER BY email`
+	invited, err := table.ReadAll[OpenInvitation](ctx, tx, listInvited, team, time.Now().Unix())
 	return MembershipOverview{Team: team, TeamName: name, Members: members, Invited: invited}, err
 }
 
