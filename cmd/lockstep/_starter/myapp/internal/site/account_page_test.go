@@ -3,7 +3,6 @@ package site
 import (
 	"errors"
 	"net/http"
-	"net/url"
 	"strings"
 	"testing"
 
@@ -52,13 +51,20 @@ func TestUserSeesTheirSessionsAndEndsOne(t *testing.T) {
 	sitetest.Want(t, "sessions", len(page.Find("#sessions li")), 2)
 	sitetest.Want(t, "the first", page.Text("#sessions li:first-child .badge"), "This browser")
 
-	form := page.Form("#sessions li form")
-	s.signedInWith("ben", "curl") // so that his page has the form too
-	ben.Get("/account").Submit("#sessions li form", url.Values{"session": {form.Values().Get("session")}})
-	sitetest.Want(t, "after another user's attempt", thief.Load("/account").URL(), "/account")
+	path, phone := page.Find("#sessions li a")[0].Attr("href"), s.signedInWith("ada", "iPhone")
+	s.Post(ben, path, `{"current": "`+password+`"}`)
+	sitetest.Want(t, "without a password", s.Post(ada, path, `{}`), http.StatusUnprocessableEntity)
+	sitetest.Want(t, "all without a password", s.Post(ada, "/account/sessions/end-others", `{}`), http.StatusUnprocessableEntity)
+	question := ada.Get(path)
+	sitetest.Want(t, "chosen browser", question.Text("#chosen b"), "Edge on Windows")
+	form := question.Form("main form")
+	form.Fill("current", "guess").Submit()
+	sitetest.Want(t, "wrong password", form.Errors()["current"], "This password is wrong.")
+	sitetest.Want(t, "after these attempts", thief.Load("/account").URL(), "/account")
 
-	form.Submit()
-	page.WaitNone("#sessions li form")
+	form.Fill("current", password).Submit()
+	page.WaitNone(`#sessions a[href="` + path + `"]`)
+	sitetest.Want(t, "a third session", phone.Load("/account").URL(), "/account")
 	openPage.Wait(sitetest.EndedPage)
 	sitetest.Want(t, "ended session", thief.Get("/").URL(), "/sign-in")
 	sitetest.Want(t, "this session", ada.Load("/account").URL(), "/account")
@@ -77,8 +83,8 @@ func TestSessionsOfAnEarlierBuildAreListedAndEnded(t *testing.T) {
 
 	page := ada.Get("/account")
 	sitetest.Want(t, "sessions", len(page.Find("#sessions li")), 3)
-	page.Form(`form[action$="/end-others"]`).Submit()
-	page.WaitNone("#sessions form")
+	ada.Get(page.Find("#sessions p > a")[0].Attr("href")).Form("main form").Fill("current", password).Submit()
+	page.WaitNone("#sessions a")
 	for _, other := range []*webtest.Visitor{outdated, phone, tablet} {
 		sitetest.Want(t, "ended session", other.Get("/").URL(), "/sign-in")
 	}

@@ -3,12 +3,15 @@ package site
 // This file lists a user's sessions on the account page, and ends them.
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
+	"github.com/a-h/templ"
 	"github.com/alexedwards/scs/v2"
 	"github.com/go-chi/chi/v5"
 
@@ -26,39 +29,50 @@ type OwnSession struct {
 	SignedIn time.Time
 }
 
-// OwnSessionKey is the input of EndOwnSession.
-type OwnSessionKey struct {
-	Session string `json:"session"`
+func (s OwnSession) label() string { return cmp.Or(s.Browser, "Unknown browser") }
+
+// SessionsEnd is the input of EndOtherSessions.
+type SessionsEnd struct {
+	Current string `json:"current"` // the password, so that a stolen session cannot sign its owner out
+}
+
+func (in SessionsEnd) Validate(p *actors.Problems) {
+	p.Check("current", in.Current != "", "blank", "Enter your password.")
 }
 
 var (
 	OwnSessions = livequery.New("own_sessions", listOwnSessions, "sessions", "users").Key("sessions", "signed_in_as")
 
-	EndOwnSession    = views.DefineForm[OwnSessionKey]("end_own_session")
-	EndOtherSessions = views.DefineForm[actors.None]("end_other_sessions")
+	EndOtherSessions = views.DefineForm[SessionsEnd]("end_other_sessions")
 )
 
 var ownSessionRules = []actors.Rule{
 	OwnSessions.Readers(func(ctx context.Context, userID string) error {
 		return actors.AllowIf(IsSignedIn(ctx) && userID == UserOf(ctx).ID)
 	}),
-	web.Senders(EndOwnSession, AnyUser),
 	web.Senders(EndOtherSessions, AnyUser),
 }
 
 func (a *App) ownSessionRoutes(r chi.Router) {
-	r.Post("/account/sessions/end", web.WriteCommand(a.live, EndOwnSession, a.endOwnSession, web.Answer{
-		Stay:  true,
-		Flash: "That browser is signed out.",
-	}))
-	r.Post("/account/sessions/end-others", web.WriteCommand(a.live, EndOtherSessions, a.endOtherSessions, web.Answer{
-		Stay:  true,
-		Flash: "All other browsers are signed out.",
-	}))
+	for path, flash := range map[string]string{
+		"/account/sessions/{session}/end": "That browser is signed out.",
+		"/account/sessions/end-others":    "All other browsers are signed out.",
+	} {
+		r.Get(path, a.live.Page(a.showSessionsEnd))
+		r.Post(path, web.HandleCommand(a.live, EndOtherSessions, a.endOtherSessions, web.Answer{
+			Next:  "/account",
+			Flash: flash,
+			Again: a.showSessionsEnd,
+		}))
+	}
 }
 
-// listOwnSessions returns the user's valid sessions, from the newest to the oldest.
 func listOwnSessions(ctx context.Context, tx *sql.Tx, userID string) ([]OwnSession, error) {
+	return readOwnSessions(ctx, tx, userID)
+}
+
+// readOwnSessions returns the user's valid sessions, from the newest to the oldest.
+func readOwnSessions(ctx context.Context, db table.Querier, userID string) ([]OwnSession, error) {
 	type row struct {
 		Hash            string `db:"token_hash"`
 		Data            []byte `db:"data"`
@@ -70,7 +84,7 @@ func listOwnSessions(ctx context.Context, tx *sql.Tx, userID string) ([]OwnSessi
 		SELECT s.token_hash, s.data, s.expires, u.password_version FROM sessions s JOIN users u ON u.id = $1
 		WHERE (s.signed_in_as = $1 OR s.signed_in_as IS NULL) AND s.expires > $2
 		ORDER BY s.expires DESC, s.token_hash`
-	rows, err := table.ReadAll[row](ctx, tx, list, userID, time.Now().Unix())
+	rows, err := table.ReadAll[row](ctx, db, list, userID, time.Now().Unix())
 	if err != nil {
 		return nil, fmt.Errorf("list the sessions: %w", err)
 	}
@@ -120,32 +134,38 @@ func (a *App) fillSessionUsers(ctx context.Context) error {
 	}
 }
 
-// endOwnSession also succeeds if the session has ended already, as after a click in another tab.
-func (a *App) endOwnSession(r *http.Request, tx *sql.Tx, in OwnSessionKey) error {
-	return a.endOtherSessionsIf(r.Context(), tx, func(s OwnSession) bool { return s.Hash == in.Session })
+// chosenSessions returns the user's session that the path names, or else all of them. It never returns that of the request.
+func chosenSessions(r *http.Request, db table.Querier) ([]OwnSession, error) {
+	user, chosen := UserOf(r.Context()), r.PathValue("session")
+	own, err := readOwnSessions(r.Context(), db, user.ID)
+	return slices.DeleteFunc(own, func(s OwnSession) bool { return s.Hash == user.Session || chosen != "" && s.Hash != chosen }), err
 }
 
-func (a *App) endOtherSessions(r *http.Request, tx *sql.Tx, _ actors.None) error {
-	return a.endOtherSessionsIf(r.Context(), tx, func(OwnSession) bool { return true })
+func (a *App) showSessionsEnd(r *http.Request) (templ.Component, error) {
+	chosen, err := chosenSessions(r, a.db)
+	return sessionsEndPage(r.URL.EscapedPath(), chosen), err
 }
 
-// endOtherSessionsIf ends the chosen sessions of the signed-in user, with their open pages. It never ends that of the request.
-func (a *App) endOtherSessionsIf(ctx context.Context, tx *sql.Tx, isChosen func(OwnSession) bool) error {
-	own, err := listOwnSessions(ctx, tx, UserOf(ctx).ID)
+// endOtherSessions ends the chosen sessions with their open pages. It also succeeds if they have ended already, as from another tab.
+func (a *App) endOtherSessions(_ http.ResponseWriter, r *http.Request, in SessionsEnd) error {
+	acc, err := a.confirmPassword(r, "current", in.Current)
 	if err != nil {
 		return err
 	}
-	for _, s := range own {
-		if s.Hash == UserOf(ctx).Session || !isChosen(s) {
-			continue
-		}
-		const expire = `UPDATE sessions SET expires = 0, signed_in_as = $2 WHERE token_hash = $1` // OwnSessions follows signed_in_as
-		if _, err := tx.ExecContext(ctx, expire, s.Hash, UserOf(ctx).ID); err != nil {
-			return fmt.Errorf("end a session: %w", err)
-		}
-		if err := EndPages.Enqueue(ctx, a.rt, OpenPages{Session: s.Hash}); err != nil {
+	return a.TransactWithJobs(r.Context(), func(ctx context.Context, tx *sql.Tx) error {
+		chosen, err := chosenSessions(r, tx)
+		if err != nil {
 			return err
 		}
-	}
-	return nil
+		for _, s := range chosen {
+			const expire = `UPDATE sessions SET expires = 0, signed_in_as = $2 WHERE token_hash = $1` // OwnSessions follows signed_in_as
+			if _, err := tx.ExecContext(ctx, expire, s.Hash, acc.id); err != nil {
+				return fmt.Errorf("end a session: %w", err)
+			}
+			if err := EndPages.Enqueue(ctx, a.rt, OpenPages{Session: s.Hash}); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
