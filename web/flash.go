@@ -67,8 +67,13 @@ func setFlashCookie(w http.ResponseWriter, r *http.Request, name, value string, 
 	http.SetCookie(w, &http.Cookie{
 		Name: name, Value: value, Path: "/", MaxAge: seconds, SameSite: http.SameSiteLaxMode,
 		HttpOnly: name == flashCookie, // the script deletes the cookie of its tab
-		Secure:   r.TLS != nil || strings.HasPrefix(r.Header.Get("Origin"), "https://"),
+		Secure:   isHTTPS(r),
 	})
+}
+
+// isHTTPS reports whether a request is known to come over HTTPS, also through a proxy.
+func isHTTPS(r *http.Request) bool {
+	return r.TLS != nil || strings.HasPrefix(r.Header.Get("Origin"), "https://")
 }
 
 // flashReader gives the messages of a request to one views.Flash.

@@ -68,6 +68,7 @@ func (a *app) signIn(w http.ResponseWriter, _ *http.Request, in Credentials) err
 
 func signOut(w http.ResponseWriter, r *http.Request) {
 	http.SetCookie(w, &http.Cookie{Name: cookieName, Path: "/", MaxAge: -1})
+	web.DeleteDrafts(w, r)
 	http.Redirect(w, r, "/", http.StatusSeeOther)
 }
 

@@ -76,7 +76,8 @@ func (s *site) signIn(_ http.ResponseWriter, r *http.Request, in Credentials) er
 	return s.setUser(r.Context(), user)
 }
 
-func (s *site) signOut(_ http.ResponseWriter, r *http.Request, _ actors.None) error {
+func (s *site) signOut(w http.ResponseWriter, r *http.Request, _ actors.None) error {
+	web.DeleteDrafts(w, r)
 	return s.setUser(r.Context(), "")
 }
 

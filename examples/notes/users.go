@@ -65,6 +65,7 @@ func signOut(w http.ResponseWriter, r *http.Request) {
 		sessions.ErrorFunc(w, r, err)
 		return
 	}
+	web.DeleteDrafts(w, r)
 	http.Redirect(w, r, "/", http.StatusSeeOther)
 }
 

@@ -56,6 +56,7 @@ func (s *site) signOut(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, r, err)
 		return
 	}
+	web.DeleteDrafts(w, r)
 	redirect(w, r, "/")
 }
 

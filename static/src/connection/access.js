@@ -6,6 +6,7 @@
 
 import { urlNow } from "../page/address.js";
 import { parsePage } from "../page/html.js";
+import { noteInUse } from "../page/sign_out.js";
 import { noteUser, userOf } from "../page/user.js";
 import { backoff } from "./backoff.js";
 import { cancelReload, reloadSoon } from "./deploy.js";
@@ -114,6 +115,7 @@ function show() {
 	document.body.style.setProperty("display", display);
 	document.title = title;
 	showEnd(undefined);
+	noteInUse();
 	cancelReload();
 	resume();
 	scrollTo({ left, top, behavior: "instant" });

@@ -55,6 +55,7 @@ import { sentStartOf } from "./texts.js";
  * @property {boolean} [isBehindModal] a dialog has covered its form, so a reload was not meant to empty that
  * @property {number} [until] it is due: it returns as soon as a page has its form, and is deleted at this time
  * @property {string} [key] of the submit that has led to a sign-in, which may be stored
+ * @property {string} [signOut] the browser's last sign-out before its entries, or "". The store sets it; a page of release 0.7 does not.
  */
 
 /**

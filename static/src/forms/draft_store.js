@@ -1,5 +1,8 @@
 // The tab's one store of drafts. It is in sessionStorage, and in memory while that is full or missing.
 
+import { dom } from "../page/dom.js";
+import { lastSignOut, noteInUse, signOutBeforeEntries } from "../page/sign_out.js";
+
 /** @import { Draft } from "./draft_content.js" */
 
 const ITEM = "lockstep:drafts";
@@ -13,7 +16,13 @@ let inMemory;
 /** @returns {Draft[]} the oldest first */
 export function readDrafts() {
 	const drafts = inMemory ?? [ITEM, SIGN_INS_OF_07].flatMap(readItem);
-	return drafts.filter(({ until }) => !until || until > Date.now());
+	return withoutSignedOut(drafts).filter(({ until }) => !until || until > Date.now());
+}
+
+/** Leaves out the drafts whose entries were made before the last sign-out. @param {Draft[]} drafts */
+function withoutSignedOut(drafts) {
+	const last = drafts.length ? lastSignOut() : "";
+	return drafts.filter(({ signOut = last }) => !last || signOut === last);
 }
 
 /** Returns a list from the tab's storage. @param {string} item @returns {any[]} */
@@ -27,7 +36,7 @@ export function readItem(item) {
 
 /** @param {(drafts: Draft[]) => Draft[]} change */
 export function changeDrafts(change) {
-	const changed = change(readDrafts());
+	const changed = withoutSignedOut(change(readDrafts()).map((draft) => ({ signOut: signOutBeforeEntries(), ...draft })));
 	const addresses = [...new Set(changed.map(({ address }) => address).reverse())].slice(0, PAGES);
 	const drafts = changed.filter(({ address }) => addresses.includes(address));
 	writeItem(SIGN_INS_OF_07, []);
@@ -46,4 +55,16 @@ export function writeItem(item, list) {
 	} catch {
 		return false;
 	}
+}
+
+/** Deletes drafts as soon as the tab can learn of a sign-out. Called once. */
+export function watchSignOuts() {
+	const deleteEnded = () => lastSignOut() && changeDrafts((drafts) => drafts);
+	deleteEnded();
+	// Without the Cookie Store API, another tab deletes its drafts when it is shown or left.
+	/** @type {{cookieStore?: EventTarget}} */ (window).cookieStore?.addEventListener("change", deleteEnded);
+	addEventListener("input", ({ isTrusted }) => isTrusted && noteInUse(), true);
+	// A submit can lead to a sign-in, after which its entries must return.
+	const isInForm = (/** @type {EventTarget | null} */ target) => dom(target).closest?.("form");
+	addEventListener("click", ({ isTrusted, target }) => isTrusted && isInForm(target) && noteInUse(), true);
 }

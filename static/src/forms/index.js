@@ -3,6 +3,7 @@
 import { watchHiddenValues } from "./about.js";
 import { watchResets } from "./acceptance.js";
 import { watchRenderings } from "./copy.js";
+import { watchSignOuts } from "./draft_store.js";
 import { watchEdits } from "./edits.js";
 import { watchHeld } from "./held.js";
 import { watchLostFiles } from "./lost_files.js";
@@ -28,4 +29,5 @@ export function startForms() {
 	watchTexts();
 	watchRefusedFiles();
 	watchLostFiles();
+	watchSignOuts();
 }

@@ -42,7 +42,7 @@ const (
 )
 
 // memoSite has visits. Its page "/" has the test's content and the link #away, and its page "/away" has no form.
-// POST /memo accepts a memo and stays, and POST /memo/next leads to /thanks.
+// POST /memo accepts a memo and stays, and POST /memo/next leads to /thanks. So does POST /sign-out, which ends the user's session.
 type memoSite struct {
 	*fixture.Site
 	p     fixture.Window
@@ -85,6 +85,11 @@ func openMemoSite(t *testing.T, p fixture.Window, content func(query url.Values)
 	}
 	r.Post("/memo", web.Handle(live, memoForm, store, web.Answer{Stay: true, Again: page}))
 	r.Post("/memo/next", web.Handle(live, memoForm, store, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
+	r.Post("/sign-out", func(w http.ResponseWriter, r *http.Request) {
+		s.Set(func() { s.User = "" })
+		web.DeleteDrafts(w, r)
+		http.Redirect(w, r, "/thanks", http.StatusSeeOther)
+	})
 
 	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup

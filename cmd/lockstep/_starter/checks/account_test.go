@@ -341,3 +341,21 @@ func TestLongHistoryOfADeletedUserIsErasedInParts(t *testing.T) {
 	sitetest.Want(t, "entries of the history", s.Count("row_history"), 3)
 	sitetest.Want(t, "deleted rows", s.Count("deleted_rows"), 3)
 }
+
+func TestOnlyTheUsersOwnSignOutDeletesTheBrowsersDrafts(t *testing.T) {
+	t.Parallel()
+	s := openSite(t)
+	address, err := url.Parse(s.URL("/"))
+	sitetest.Must(t, err)
+	deletesDrafts := func(browser *webtest.Visitor) bool {
+		return strings.Contains(fmt.Sprint(browser.Client().Jar.Cookies(address)), "lockstep_signed_out=")
+	}
+	ada, ben := s.User("ada"), s.User("ben")
+	s.Exec(`UPDATE sessions SET expires = 1 WHERE signed_in_as = $1`, s.idOfUser("ada"))
+	sitetest.Want(t, "sign-in", trySignIn(ada, "ada@example.com", password), "")
+	sitetest.Want(t, "after an expired session", deletesDrafts(ada), false)
+	ada.Get("/account").Submit(`form[action="/sign-out"]`, nil)
+	sitetest.Want(t, "after a sign-out", deletesDrafts(ada), true)
+	sitetest.Want(t, "deletion", tryOwnDeletion(ben, password), "")
+	sitetest.Want(t, "after the deletion of the account", deletesDrafts(ben), true)
+}

@@ -41,7 +41,7 @@ func (a *App) ownDeletionRoutes(r chi.Router) {
 	}))
 }
 
-func (a *App) deleteOwnAccount(_ http.ResponseWriter, r *http.Request, in OwnDeletion) error {
+func (a *App) deleteOwnAccount(w http.ResponseWriter, r *http.Request, in OwnDeletion) error {
 	if in.Email != UserOf(r.Context()).Email {
 		return errOtherAccount
 	}
@@ -56,6 +56,7 @@ func (a *App) deleteOwnAccount(_ http.ResponseWriter, r *http.Request, in OwnDel
 		return err
 	}
 	slog.Info("deleted an account", "user", acc.id, "address", a.config.clientAddress(r))
+	web.DeleteDrafts(w, r)
 	return a.endSession(r.Context())
 }
 

@@ -104,7 +104,8 @@ func (a *App) signIn(w http.ResponseWriter, r *http.Request, in Credentials) err
 	return a.startSession(ctx, acc)
 }
 
-func (a *App) signOut(_ http.ResponseWriter, r *http.Request, _ actors.None) error {
+func (a *App) signOut(w http.ResponseWriter, r *http.Request, _ actors.None) error {
+	web.DeleteDrafts(w, r)
 	return a.endSession(r.Context())
 }
 
