@@ -121,7 +121,7 @@ func TestEachNameGivesAPackageThatCanBeImported(t *testing.T) {
 // A name with a capital letter cannot be that of a package.
 func TestTemplatesHaveNoOtherNamesThanTheCommandAvoids(t *testing.T) {
 	f := newFolder(t)
-	f.generate("--page --under parent plans name:string price:money parent:references:plans? user:references scan:file")
+	f.generate("--page --under parent plans name:string price:money parent:references:plans? note:references scan:file")
 	f.generate("--team --actor board")
 	for name, content := range f.files() {
 		if !isSource(name) || !strings.HasPrefix(name, "features/plans/") && name != "features/board/board_test.go" {
