@@ -33,6 +33,8 @@ func TestUndoStoresAReferenceAndAnEnumValueThatAreNoLongerOffered(t *testing.T) 
 
 func TestListOfChangesHasNoTwoEqualTexts(t *testing.T) {
 	withSite(t, func(t *testing.T, s site) {
+		s.addCategories()
+		s.exec(`INSERT INTO categories VALUES ('other', 'beta', 4, 'Tea')`)
 		long := strings.Repeat("word ", 100)
 		s.exec(`CREATE UNIQUE INDEX items_name ON items (team_id, name); CREATE UNIQUE INDEX bills_subject ON bills (team_id, subject);
 			UPDATE people SET name = 'Sam'; INSERT INTO bills (id, team_id, created, subject, seller_id) VALUES ('m', 'acme', 1, 'May', 'ada')`)
@@ -42,6 +44,11 @@ func TestListOfChangesHasNoTwoEqualTexts(t *testing.T) {
 		end, shown := "…"+long[:40], "Mar 24, 2027, 09:05 "
 		want(t, "values", cellsOf(page, "#import-changes + .card"),
 			"2|A|Notes|one·two|one↵two\n2|A|Released|"+shown+"(2027-03-24 09:05:30)|"+shown+"(2027-03-24 09:05:00)\n3|B|Notes|"+end+"old|"+end+"new")
+
+		confirmCSV(uploadCSV(s.ada, itemList, "Name,Price,Stock,Status,Category\nC,1,1,draft,Tea"))
+		s.exec(`UPDATE items SET category_id = 'other' WHERE name = 'C'`)
+		page = checkCSV(s.ada, itemList, "Name,Price,Stock,Status,Category\nC,1,1,draft,Tea")
+		want(t, "references", cellsOf(page, "#import-newer + .card"), "2|C|Category|Tea|Tea (a different one)")
 
 		page = chooseStored(uploadCSV(s.ada, acme+"/bills", "Subject,Seller\nMay,Sam (ben@example.com)"), "update:subject")
 		want(t, "members", cellsOf(page, "#import-changes + .card"), "2|May|Seller|Sam|Sam (ben@example.com)")

@@ -51,6 +51,15 @@ func (t *Table) addExactValues(c Column, field *fieldDifference, before, after a
 	}
 }
 
+// TellApart returns the texts of a column that differs in two rows, with a hint if they are equal.
+func (t *Table) TellApart(c Column, before, after any, from, to string) (fromText, toText string) {
+	field := fieldDifference{From: shown{Text: from}, To: shown{Text: to}}
+	if t.addExactValues(c, &field, before, after); field.From.Text == field.To.Text {
+		field.To.Text = t.locale.Say(textDifferent, "{value}", to)
+	}
+	return field.From.Text, field.To.Text
+}
+
 func (c Column) storedText(row any) string {
 	value, err := driver.DefaultParameterConverter.ConvertValue(c.Argument(row))
 	if moment, ok := value.(time.Time); ok {
