@@ -52,10 +52,10 @@ export function keptByLink(page, filters, address) {
  * @param {URL} page
  * @param {Filter[]} filters
  * @param {string} address
+ * @param {string[]} [own] the parameters that the address keeps
  */
-export function applyFilters(page, filters, address) {
+export function applyFilters(page, filters, address, own = changesOf(page, address)) {
 	const result = new URL(address);
-	const own = changesOf(page, address);
 	for (const { url } of filters) {
 		for (const name of changesOf(page, url).filter((name) => !own.includes(name))) {
 			result.searchParams.delete(name);

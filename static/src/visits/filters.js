@@ -42,6 +42,19 @@ export function carryFilters(running, url, source) {
 export const withFilters = (filters, url = renderedAddress().href) => applyFilters(renderedAddress(), filters, url);
 
 /**
+ * Gives the link to a file the filters that the page does not show yet, until the browser has followed it.
+ * @param {Filter[]} filters
+ * @param {HTMLAnchorElement} link
+ */
+export function lendFilters(filters, link) {
+	if (!filters.length) return;
+	const rendered = link.getAttribute("href") ?? "";
+	const lent = applyFilters(renderedAddress(), filters, link.href, []);
+	link.href = lent;
+	setTimeout(() => link.getAttribute("href") === lent && link.setAttribute("href", rendered));
+}
+
+/**
  * Lets the fields of filters take the values of the next rendering, even if they have the focus.
  * @param {Element} root
  * @param {Document} page has that rendering

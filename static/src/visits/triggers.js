@@ -16,7 +16,7 @@ import {
 	withoutFragment,
 } from "./covered_paths.js";
 import { closeByLink } from "./closing.js";
-import { carryFilters } from "./filters.js";
+import { carryFilters, lendFilters } from "./filters.js";
 import { isLoadAllowed } from "./guards.js";
 import { dropChange } from "./history.js";
 import { findFragment } from "./lazy_scroll.js";
@@ -66,6 +66,8 @@ let renewedAt = -RENEW;
 export function watchTriggers(loadedFrom) {
 	// These listeners are on window, so they run after the application's, which can prevent a visit.
 	addEventListener("click", onClick);
+	addEventListener("click", onFileClick);
+	addEventListener("auxclick", onFileClick);
 	addEventListener("submit", onSubmit);
 	addEventListener("input", onInput);
 	addEventListener("keydown", onKey);
@@ -120,6 +122,12 @@ function onClick(event) {
 		if (loadsPage(link)) writeFilterEntry(runningFilters());
 		saveBeforeLeaving(); // Safari on iOS has no beforeunload
 	}
+}
+
+/** Lets a link such as Export follow the filters that wait for their answer. @param {MouseEvent} event */
+function onFileClick(event) {
+	const link = dom(event.target).closest?.("a[href][data-ls-filter]:is([target],[download])");
+	if (link instanceof HTMLAnchorElement) lendFilters(runningFilters(), link);
 }
 
 /** Reports whether the browser leaves the document for a link. @param {HTMLAnchorElement} link */

@@ -20,10 +20,16 @@ type shelfSite struct {
 	*fixture.Stub
 	p    fixture.Window
 	gate atomic.Pointer[context.Context] // visits wait until it is done
+
+	exported chan string // gets the query of each request for /shelf.csv
 }
 
 func openShelf(t *testing.T, p fixture.Window, address string) *shelfSite {
-	s := &shelfSite{Stub: fixture.NewStub(t, ""), p: p}
+	s := &shelfSite{Stub: fixture.NewStub(t, ""), p: p, exported: make(chan string, 10)}
+	s.Mux.HandleFunc("GET /shelf.csv", func(w http.ResponseWriter, r *http.Request) {
+		s.exported <- r.URL.Query().Encode()
+		w.WriteHeader(http.StatusNoContent)
+	})
 	serve := func(w http.ResponseWriter, r *http.Request) {
 		if gate := s.gate.Load(); gate != nil && r.Header.Get("Lockstep-Background") != "" {
 			<-(*gate).Done()
@@ -74,6 +80,7 @@ func writeShelf(w http.ResponseWriter, r *http.Request) {
 		<select id="size" name="size"><option value="">any</option><option` + onlyIf(list.Has("size"), " selected") + `>big</option></select></form>
 		<nav data-ls-filter><a id="every" href="/shelf` + with("status", "", "page", "") + `">All</a>
 		<a id="draft" href="/shelf` + with("status", "draft", "page", "") + `">Draft</a></nav>
+		<a id="export" data-ls-filter target="_blank" href="/shelf.csv` + with("page", "") + `">Export</a>
 		<form method="post" action="/save" data-ls-form="note" data-ls-record="note." data-ls-warns><input id="note" name="note"></form>
 		<div id="rows"><a id="sort" data-ls-filter href="/shelf` + with("sort", "name", "page", "") + `">Name</a>
 		<a id="row" href="/shelf` + with("edit", "7") + `">Row</a> <a id="path" href="/shelf/edit` + with("edit", "7") + `">Row</a>
@@ -158,6 +165,25 @@ func TestFiltersAddUpOnASlowNetwork(t *testing.T) {
 		s.quickly("tea", "#draft", "!") // the search is not valid any more
 		fixture.WaitJS(p, `[document.querySelector("h1").textContent, q.value]`, "status=draft,tea!")
 	})
+}
+
+func TestExportHasTheFiltersThatWaitForTheirAnswer(t *testing.T) {
+	for _, c := range []struct{ from, steps, file, list string }{
+		{"?status=draft&page=2", "", "status=draft", "page=2&status=draft"},
+		{"?page=2", "#draft", "status=draft", "status=draft"},
+		{"?status=draft&sort=name", "tea #every", "q=tea&sort=name", "q=tea&sort=name"},
+	} {
+		t.Run(c.steps, func(t *testing.T) {
+			fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+				s := openShelf(t, p, "/shelf"+c.from)
+				s.quickly(append(strings.Fields(c.steps), "#export")...)
+				if got := <-s.exported; got != c.file {
+					t.Errorf("the file has the filters %q, want %q", got, c.file)
+				}
+				s.want(c.list)
+			})
+		})
+	}
 }
 
 func TestSearchOutlastsALinkThatTheUserDeclines(t *testing.T) {

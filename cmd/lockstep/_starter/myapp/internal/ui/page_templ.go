@@ -124,7 +124,7 @@ func AddButton(label string, to Link) templ.Component {
 
 // DownloadButton leads to a file with all pages of a list. A phone shows only its icon.
 // The browser closes the new tab when the file comes. If the session has ended, the tab shows the sign-in page, which the attribute download
-// would save as a file.
+// would save as a file. With data-ls-filter, the file has a filter whose rows have not come yet.
 func DownloadButton(label string, file Link) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -155,7 +155,7 @@ func DownloadButton(label string, file Link) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "\" target=\"_blank\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "\" target=\"_blank\" data-ls-filter>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
