@@ -27,7 +27,7 @@ type Answer struct {
 	// handler has not finished yet. Next is used if NextFor returns "" or a refused address.
 	NextFor func(r *http.Request, result any) string
 	// Again renders the page that contains the form, usually with the function that Page has. It is called with the POST
-	// if the submit was refused or the form asks to be rendered again, and the form on it shows the reason and the visitor's entries.
+	// if the submit was refused or has failed, or the form asks to be rendered again, and the form on it shows the reason and the visitor's entries.
 	// It is also called to find the form's fields, if a submit sets one that neither the form's seal nor Editable has.
 	// It is called only for a visitor whom the fill functions and the form's rule allow.
 	// [PageURL] returns the address of that page. Nil: a visitor without JavaScript sees an error page.

@@ -143,15 +143,20 @@ func (l *Live) logFailure(r *http.Request, e *Error, err error) {
 	l.log.Error("request failed", attrs...)
 }
 
+// noteFailure logs the error of a request, and tells the client when to try again.
+func (l *Live) noteFailure(w http.ResponseWriter, r *http.Request, e *Error, err error) {
+	l.logFailure(r, e, err)
+	if e.RetryAfter > 0 {
+		w.Header().Set("Retry-After", strconv.Itoa(max(1, int(e.RetryAfter.Seconds()))))
+	}
+}
+
 // fail answers a request with an error page, or with text or JSON if the client asked for that.
 func (l *Live) fail(w http.ResponseWriter, r *http.Request, err error) {
 	why := l.explain(r, err)
-	l.logFailure(r, why.Error, err)
+	l.noteFailure(w, r, why.Error, err)
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
-	if why.RetryAfter > 0 {
-		h.Set("Retry-After", strconv.Itoa(max(1, int(why.RetryAfter.Seconds()))))
-	}
 	if why.Status == http.StatusMethodNotAllowed {
 		h.Set("Allow", http.MethodPost)
 	}

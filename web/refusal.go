@@ -90,6 +90,10 @@ func (p *post) refuse(err error) {
 		err = p.fieldErrors(err)
 	}
 	// The library's script keeps the entries of a submit that is not known. A browser without it needs the page.
+	if senderOf(p.r) == browser && isFailure(err) && p.form.Has(viewserver.FieldForm) {
+		p.failWithForm(err)
+		return
+	}
 	showsForm := isRefusal(err) || errorOf(err).Code == CodeNotKnown && senderOf(p.r) == browser
 	if !showsForm || senderOf(p.r) == program {
 		p.live.fail(p.w, p.r, err)
@@ -129,6 +133,32 @@ func (p *post) refuse(err error) {
 	}
 }
 
+// isFailure reports whether an error is not caused by a submit's entries, so that the visitor can send them again later.
+func isFailure(err error) bool {
+	status := errorOf(err).Status
+	return status >= http.StatusInternalServerError || status == http.StatusTooManyRequests
+}
+
+// failWithForm gives a browser without the library's script its entries back after a failure. If the cause also keeps the page from
+// rendering, the visitor gets the error page.
+func (p *post) failWithForm(err error) {
+	why := p.live.explain(p.r, err)
+	outcome := &viewserver.Outcome{Code: why.Code, Text: why.Text}
+	if why.Code != CodeFailed { // this request or an earlier one may be stored, so the next must be a repeat
+		outcome.Key = p.form.Get(viewserver.FieldKey)
+		p.edit.NoteMayBeStored()
+	}
+	p.mentionDroppedFiles(outcome)
+	page, _ := p.renderAgain(outcome) // the log gets the first error
+	if page == nil {
+		p.attached.handedOn = false
+		p.live.fail(p.w, p.r, err)
+		return
+	}
+	p.live.noteFailure(p.w, p.r, why.Error, err)
+	p.live.writePage(p.w, p.r, why.Status, page, true)
+}
+
 // mentionDroppedFiles adds to an outcome that the form has lost files for another reason than their own. The library's script still has them.
 func (p *post) mentionDroppedFiles(o *viewserver.Outcome) {
 	hasDropped := p.attached.refusal != nil || o.Code == CodeOtherUser && len(p.attached.problems) > 0
@@ -136,6 +166,9 @@ func (p *post) mentionDroppedFiles(o *viewserver.Outcome) {
 		return
 	}
 	text := p.live.say(p.r, textFilesDropped)
+	if p.attached.hasStoreFailed {
+		text = p.live.say(p.r, textFilesNotStored)
+	}
 	if o.Text += " " + text; len(o.Problems) > 0 {
 		o.Problems = append(slices.Clip(o.Problems), actors.Problem{Code: CodeFileGone, Message: text})
 	}

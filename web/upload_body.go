@@ -84,7 +84,7 @@ func (p *post) readMultipart(gate fileGate) error {
 	if err != nil && p.r.ProtoMajor == 1 {
 		p.w.Header().Set("Connection", "close") // or the server would wait for more of the body before it answers
 	}
-	if refusal := p.attached.refusal; refusal != nil && !isRefusal(refusal) {
+	if refusal := p.attached.refusal; refusal != nil && !isRefusal(refusal) && !p.attached.hasStoreFailed {
 		return refusal
 	}
 	if p.attached.isCut = errors.Is(err, errCut); p.attached.isCut {
@@ -286,6 +286,9 @@ func (b *multipartBody) receive(field, name string, content io.Reader) (bool, er
 	} else if errors.Is(err, uploads.ErrQuota) {
 		b.warnAboutLimit("MaxUnusedBytes", b.unusedBytes)
 		b.refuseFiles(field, CodeFileQuota, textFileQuota, fmt.Sprint(b.unusedBytes/1e6, " MB"))
+		return false, nil
+	} else if err != nil && senderOf(b.r) == browser { // it needs the fields behind the file to get its form back
+		b.attached.refusal, b.attached.hasStoreFailed = newTemporary(CodeUnavailable, err), true
 		return false, nil
 	} else if err != nil {
 		return false, newTemporary(CodeUnavailable, err)

@@ -154,6 +154,7 @@ var German = map[string]string{
 	"This form has already been sent, so your entries may be saved. Please check that first.":                         "Dieses Formular wurde bereits gesendet, Ihre Eingaben sind also vielleicht gespeichert. Bitte prüfen Sie das zuerst.",
 	"What you sent first may be saved already.":                                                                       "Was Sie zuerst gesendet haben, ist vielleicht schon gespeichert.",
 	"Please choose your files again.":                                                                                 "Bitte wählen Sie Ihre Dateien noch einmal aus.",
+	"Your files could not be stored. Please choose them again.":                                                       "Ihre Dateien konnten nicht gespeichert werden. Bitte wählen Sie sie noch einmal aus.",
 
 	// Edit forms.
 	"Someone else has saved: {value}": "Jemand anderes hat gespeichert: {value}",

@@ -205,6 +205,37 @@ func TestRequestEndsIfTheFileStoreHangs(t *testing.T) {
 	})
 }
 
+func TestFormReturnsWithItsEntriesIfTheFileStoreIsFull(t *testing.T) {
+	for _, failing := range []string{"put", "take", "copy"} {
+		withTrouble(t, failing, func(a *troubledApp) {
+			a.store.trouble.Store(new(func(operation string) error {
+				if operation == failing {
+					return errors.New("no space left on device")
+				}
+				return nil
+			}))
+			r := request("/add", "_ls_form", a.formID(), "picture", file{"a.png", png}, "papers", file{"a.txt", paper}, "note", "behind the files")
+			page := a.send(r, http.StatusServiceUnavailable, unavailable, `value="behind the files"`)
+			if keepsFiles := failing == "copy"; strings.Contains(page, "a.txt") != keepsFiles || strings.Contains(page, "could not be stored") == keepsFiles {
+				a.t.Errorf("the form neither keeps the files nor asks for them: %s", page)
+			}
+			a.wantLog("no space left on device")
+			if entries := len(a.entries()); entries != 1 {
+				a.t.Errorf("the album has %d entries, want the earlier one", entries)
+			}
+		})
+	}
+}
+
+func TestFormThatReturnsAfterAnUnknownOutcomeIsStoredOnce(t *testing.T) {
+	a := openApp(t)
+	const keyInPage = `name="_ls_key" value="(.*?)"`
+	key := a.find(a.send(httptest.NewRequest(http.MethodGet, "/", nil), http.StatusOK), keyInPage)
+	page := a.send(request("/unconfirmed", "_ls_form", a.formID(), "_ls_key", key, "note", "once"), http.StatusServiceUnavailable, `value="once"`)
+	a.send(request("/add", "_ls_form", a.formID(), "_ls_key", a.find(page, keyInPage), "note", "once"), http.StatusSeeOther)
+	a.has(1, 0)
+}
+
 func TestLogHasFailuresOfTheFileStoreThatGetNoAnswer(t *testing.T) {
 	withTrouble(t, "within a download", func(a *troubledApp) {
 		var reads atomic.Int32
