@@ -78,6 +78,23 @@ func TestEditOfAParentReturnsToItsTab(t *testing.T) {
 	sitetest.Want(t, "a delete without JavaScript", page.Form("#delete").Alert(), "Nothing was deleted, because “Mill <b>1” is still used in Imprints.")
 }
 
+func TestNewRowReturnsWithoutJavaScriptIfItsParentWasDeleted(t *testing.T) {
+	t.Parallel()
+	s, ada, _ := siteWithMill(t)
+	for i, list := range []string{allImprints, "/teams/acme/composers/gone/imprints"} {
+		s.Exec(`INSERT INTO composers (id, team_id, created, name) VALUES ('gone', 'acme', 4, 'Gone')`)
+		page := ada.Load(list + "?new=1")
+		form := page.Form("dialog form").Fill("subject", "Late").Fill("composer_id", "gone").Fill("due", "2027-03-04")
+		s.Exec(`DELETE FROM composers WHERE id = 'gone'`)
+		form.Press("Add imprint")
+		form = page.Form("dialog form")
+		sitetest.Want(t, "reason on "+list, form.Errors()["composer_id"], "This no longer exists. Choose another.")
+		form.Fill("composer_id", "forge").Press("Add imprint")
+		sitetest.Want(t, "message", strings.Contains(page.Text("body"), "The imprint is added."), true)
+		sitetest.Want(t, "stored", s.Count(`imprints WHERE subject = 'Late' AND due = '2027-03-04'`), i+1)
+	}
+}
+
 func TestPageOfAnUnknownRowIsNotFound(t *testing.T) {
 	t.Parallel()
 	s, _, ben := siteWithMill(t)

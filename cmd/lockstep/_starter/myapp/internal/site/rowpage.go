@@ -4,6 +4,7 @@ package site
 // two lists on one page would share their search, their order and their checked rows.
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -27,7 +28,15 @@ type RowPages map[string]func(*App, *http.Request) (templ.Component, error)
 func (a *App) RowPage(table string) web.PageFunc {
 	for _, f := range a.features {
 		if show := f.RowPages[table]; show != nil {
-			return func(r *http.Request) (templ.Component, error) { return show(a, r) }
+			return func(r *http.Request) (templ.Component, error) {
+				page, err := show(a, r)
+				if missing, ok := errors.AsType[*web.Error](err); ok && missing.Status == http.StatusNotFound {
+					if list, isFound := listOfForm(r, table); isFound {
+						return tabWithoutRow(list.Label, missing.Text, list.Show(r)), nil
+					}
+				}
+				return page, err
+			}
 		}
 	}
 	if a.config.test.lacksFeatures {
@@ -80,6 +89,20 @@ func relatedListsOf(r *http.Request, table string) []RelatedList {
 		lists = append(lists, f.Related...)
 	}
 	return slices.DeleteFunc(lists, func(list RelatedList) bool { return list.Under != table })
+}
+
+// listOfForm returns the tab whose form a browser has sent. That form must return with its entries even if the page's row is gone.
+func listOfForm(r *http.Request, table string) (RelatedList, bool) {
+	tab := web.PageURL(r).Path
+	if r.Method != http.MethodPost || IsProgram(r) || !strings.HasPrefix(r.URL.Path, tab) {
+		return RelatedList{}, false
+	}
+	for _, list := range relatedListsOf(r, table) {
+		if strings.HasSuffix(tab, list.Path) && list.May(r) == nil {
+			return list, true
+		}
+	}
+	return RelatedList{}, false
 }
 
 // OpenFirstTab is middleware for the address of a row in a table. It leads to the first list that the user may see, if there is one.
