@@ -126,15 +126,20 @@ func (f *File) chooseDecoder(chosen string) error {
 
 // hasLostCharacter reports whether a text has NUL, U+FFFD or invalid UTF-8. It reads all of it, because the only accent can be in the last line.
 func hasLostCharacter(text io.Reader) (bool, error) {
-	for characters := bufio.NewReader(text); ; {
-		switch r, _, err := characters.ReadRune(); {
+	const lost = string(utf8.RuneError)
+	text = unicode.UTF8.NewDecoder().Reader(text) // it replaces invalid UTF-8
+	for buffer, kept := make([]byte, 32<<10), 0; ; {
+		n, err := text.Read(buffer[kept:])
+		part := buffer[:kept+n]
+		switch {
+		case bytes.IndexByte(part, 0) >= 0 || bytes.Contains(part, []byte(lost)):
+			return true, nil
 		case errors.Is(err, io.EOF):
 			return false, nil
 		case err != nil:
 			return false, err
-		case r == 0 || r == utf8.RuneError:
-			return true, nil
 		}
+		kept = copy(buffer, part[max(0, len(part)-len(lost)):]) // a read can end within a character
 	}
 }
 

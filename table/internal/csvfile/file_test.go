@@ -39,7 +39,7 @@ func TestEmptyRowsUpToTheEndOfASpreadsheetAreSkipped(t *testing.T) {
 
 func TestLineOfSeparatorsAndSpacesIsNotDivided(t *testing.T) {
 	t.Parallel()
-	for row, err := range records(strings.NewReader(strings.Repeat("; \t", 1000)), ';', false) {
+	for row, err := range records(strings.NewReader(strings.Repeat("; \t;\"\"", 1000)), ';', false) {
 		if err != nil || len(row.Cells) > 0 {
 			t.Errorf("got %d cells and the error %v", len(row.Cells), err)
 		}

@@ -22,7 +22,7 @@ const maxRows = 1_100_000
 type splitter struct {
 	text      *bufio.Reader
 	separator string
-	blanks    string // a line of only these characters has no cells
+	blanks    string // the separator and the spaces
 	isPadded  bool   // spaces after a separator are no part of the cell
 
 	unread []string // lines that come before those of text
@@ -75,7 +75,7 @@ func (s *splitter) nextLine() (line string, err error) {
 
 func (s *splitter) row() (cells []string, err error) {
 	rest, err := s.nextLine()
-	for hasMore := err == nil && strings.TrimLeft(rest, s.blanks) != ""; hasMore; {
+	for hasMore := err == nil && !s.isEmpty(rest); hasMore; {
 		var cell string
 		if inside, isQuoted := strings.CutPrefix(strings.TrimLeft(rest, " "), `"`); isQuoted && !s.beginsWithQuotation(inside) {
 			if cell, rest, err = s.quoted(inside); err != nil {
@@ -90,6 +90,17 @@ func (s *splitter) row() (cells []string, err error) {
 		cells = append(cells, cell)
 	}
 	return cells, err
+}
+
+// isEmpty reports whether a line has only separators, spaces and empty cells in quotation marks. That is far quicker than to divide it.
+func (s *splitter) isEmpty(line string) bool {
+	for {
+		line = strings.TrimLeft(line, s.blanks)
+		if !strings.HasPrefix(line, `""`) || strings.HasPrefix(line, `"""`) {
+			return line == ""
+		}
+		line = line[len(`""`):]
+	}
 }
 
 // beginsWithQuotation reports whether the first quotation mark of a cell is a part of its text, as in "Big" box. It gets what follows that mark.

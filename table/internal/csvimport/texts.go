@@ -52,7 +52,7 @@ var (
 	textLeaveOdd      = texts.New("No, do not import")
 	textKeepOdd       = texts.New("Yes, import")
 	textShortRows     = texts.New("Rows with fewer cells")
-	textSkipShort     = texts.New("List them as errors")
+	textSkipShort     = texts.New("List among the errors")
 	textKeepShort     = texts.New("Take the missing cells as empty")
 	textAskShort      = locale.NewPlural("This row has fewer cells than the head. A line break may have divided a record. How should it be read?",
 		"{count} rows have fewer cells than the head. Line breaks may have divided records. How should they be read?")

@@ -63,7 +63,7 @@ var germanOfFileGuesses = map[string]string{
 	"{count} rows have fewer cells than the head. Line breaks may have divided records. How should they be read?": "" +
 		"{count} Zeilen haben weniger Zellen als die Kopfzeile. Vielleicht haben Zeilenumbrüche Einträge geteilt. Wie sollen sie gelesen werden?",
 	"Rows with fewer cells":           "Zeilen mit weniger Zellen",
-	"List them as errors":             "Als Fehler auflisten",
+	"List among the errors":           "Als Fehler auflisten",
 	"Take the missing cells as empty": "Fehlende Zellen als leer behandeln",
 
 	"Rows that the list already has":         "Zeilen, die die Liste schon enthält",
