@@ -118,7 +118,7 @@ func (a *App) membershipRoutes(r chi.Router) {
 	r = r.With(a.EnterTeam)
 	anyRole.Get(path, a.live.Page(showMemberships))
 	anyRole.Get(path+"/{form}", a.live.Page(showMemberships)) // without JavaScript, a refused form is shown at its own address
-	r.Post(path, web.WriteCommand(a.live, AddInvitation, loggedInTeam("invite", a.addInvitation), stay("The invitation is sent.")))
+	r.Post(path, web.WriteCommand(a.live, AddInvitation, loggedInTeam("invite", a.addInvitation), stay("The invitation is being sent.")))
 	r.Post(path+"/withdraw", web.WriteCommand(a.live, WithdrawInvitation, loggedInTeam("withdraw_invitation", withdrawInvitation),
 		stay("The invitation is withdrawn.")))
 	r.Post(path+"/role", web.WriteCommand(a.live, ChangeMembership, loggedInTeam("change_role", a.changeMembership), stay("The role is changed.")))
