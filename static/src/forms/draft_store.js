@@ -36,7 +36,8 @@ export function readItem(item) {
 
 /** @param {(drafts: Draft[]) => Draft[]} change */
 export function changeDrafts(change) {
-	const changed = withoutSignedOut(change(readDrafts()).map((draft) => ({ signOut: signOutBeforeEntries(), ...draft })));
+	const signOut = signOutBeforeEntries();
+	const changed = withoutSignedOut(change(readDrafts()).map((draft) => ({ signOut, ...draft })));
 	const addresses = [...new Set(changed.map(({ address }) => address).reverse())].slice(0, PAGES);
 	const drafts = changed.filter(({ address }) => addresses.includes(address));
 	writeItem(SIGN_INS_OF_07, []);
