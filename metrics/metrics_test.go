@@ -166,10 +166,10 @@ func TestStatusIsReadSeldom(t *testing.T) {
 				return runtime.Status{}, ctx.Err()
 			}
 			now := time.Now()
-			return runtime.Status{Now: now, Waiting: runtime.WaitingSince{Ready: now.Add(-90 * time.Second)}}, nil
+			return runtime.Status{Now: now, Waiting: runtime.WaitingSince{Ready: now.Add(-90 * time.Second)}, Disk: &runtime.DiskStatus{FreeBytes: 4096}}, nil
 		})
 		for range 5 {
-			expect(t, scrape(t, m), `lockstep_status_up 1`, `lockstep_waiting_seconds{work="ready"} 90`)
+			expect(t, scrape(t, m), `lockstep_status_up 1`, `lockstep_waiting_seconds{work="ready"} 90`, `lockstep_disk_free_bytes 4096`)
 			time.Sleep(time.Second)
 		}
 		if n := reads.Load(); n != 1 {

@@ -42,12 +42,13 @@ var (
 	amount    = prometheus.NewDesc("lockstep_work", "What there is in the whole database, counted up to 10,000.", []string{"work"}, nil)
 	failing   = prometheus.NewDesc("lockstep_failing", "Work that has kept failing for 30 s, and is not given up.", []string{"name"}, nil)
 	logBytes  = prometheus.NewDesc("lockstep_wal_bytes", "Size of SQLite's write-ahead log.", nil, nil)
+	diskFree  = prometheus.NewDesc("lockstep_disk_free_bytes", "Free space on the disk of SQLite's file.", nil, nil)
 	oldRead   = prometheus.NewDesc("lockstep_oldest_read_seconds", "Age of the oldest read of this process that holds SQLite's write-ahead log.", nil, nil)
 	processes = prometheus.NewDesc("lockstep_processes", "Processes in the registry; a stale one has no heartbeat.", []string{"state"}, nil)
 )
 
 func (s *status) describe(to chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{statusUp, waiting, amount, failing, processes, logBytes, oldRead} {
+	for _, d := range []*prometheus.Desc{statusUp, waiting, amount, failing, processes, logBytes, oldRead, diskFree} {
 		to <- d
 	}
 }
@@ -93,6 +94,9 @@ func (s *status) collect(to chan<- prometheus.Metric) {
 	if now.Log != nil {
 		gauge(logBytes, float64(now.Log.Bytes))
 		gauge(oldRead, now.Log.OldestReadSeconds)
+	}
+	if now.Disk != nil {
+		gauge(diskFree, float64(now.Disk.FreeBytes))
 	}
 	c := now.Counts
 	for work, n := range map[string]int{

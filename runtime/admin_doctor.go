@@ -88,6 +88,7 @@ func (a Admin) diagnose(ctx context.Context, write bool) Report {
 	r := &Report{At: time.Now()}
 	a.checkConfiguration(r)
 	a.checkDurability(r)
+	a.checkDisk(r)
 	if !a.checkDatabase(ctx, r) {
 		for _, name := range []string{"transactions", "clock", "process", "write", "round trip", "workers", "stale", "builds", "backlog", "outboxes", "history", "dead letters", "runs"} {
 			r.add(name, Skip, "the database could not be read")

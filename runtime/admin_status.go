@@ -22,7 +22,8 @@ type Status struct {
 	Waiting   WaitingSince    `json:"waiting_since"`
 	Queues    []QueueStatus   `json:"queues"` // those with due effects, the one that has waited for the longest time first
 	Retention RetentionStatus `json:"retention"`
-	Log       *LogStatus      `json:"log,omitempty"` // nil if the store reports no write-ahead log
+	Log       *LogStatus      `json:"log,omitempty"`  // nil if the store reports no write-ahead log
+	Disk      *DiskStatus     `json:"disk,omitempty"` // nil unless the database is a file
 
 	JobActors  int `json:"job_actors,omitzero"`  // those of Counts.Ready and Counts.Delayed that are jobs
 	JobsFailed int `json:"jobs_failed,omitzero"` // those of Counts.EffectsFailed that are jobs
@@ -122,7 +123,7 @@ func (a Admin) StatusUpTo(ctx context.Context, limit int) (Status, error) {
 }
 
 func (a Admin) status(ctx context.Context, limit int) (Status, error) {
-	s := Status{Database: a.rt.store.Dialect(), Retention: a.rt.retentionStatus()}
+	s := Status{Database: a.rt.store.Dialect(), Retention: a.rt.retentionStatus(), Disk: a.disk()}
 	list, err := a.processes(ctx)
 	if err != nil {
 		return s, err

@@ -61,7 +61,7 @@ func OpenExisting(ctx context.Context, address string) (*DB, error) {
 	return openSQLite(ctx, address, sqlite.Config{NoUpgrade: true})
 }
 
-// Close closes the store and the pool. Close the runtime first.
+// Close closes the pool and then the store, which leaves on SQLite what a start on a full disk needs. Close the runtime first.
 func (db *DB) Close() error {
-	return errors.Join(db.Store.Close(), db.DB.Close())
+	return errors.Join(db.DB.Close(), db.Store.Close())
 }

@@ -13,7 +13,12 @@ type File interface {
 	Shrink(ctx context.Context, pages int) (FileSize, error)
 	// WriteAheadLog describes the log.
 	WriteAheadLog(ctx context.Context) (WriteAheadLog, error)
+	// Disk describes the file system of the file. It is zero in memory, and if the operating system does not tell.
+	Disk() Disk
 }
+
+// Disk is the space of a file system, in bytes. Free is what an ordinary user can still fill.
+type Disk struct{ Free, Total int64 }
 
 // WriteAheadLog holds the size of the log and the age of this store's oldest open read, or zero if there is none. If the log
 // stays large while OldestReader is zero, another client has a read open.

@@ -47,6 +47,8 @@ var (
 	ErrUnclear = errors.New("the outcome of the commit is unknown")
 	// ErrNotWritable reports that the database is reachable but currently refuses writes.
 	ErrNotWritable = errors.New("the database is not writable")
+	// ErrDiskFull is the ErrNotWritable of a database in a file whose disk has no space left.
+	ErrDiskFull = fmt.Errorf("%w", ErrNotWritable)
 	// ErrSchemaTooNew reports that a newer build installed the schema.
 	ErrSchemaTooNew = errors.New("the schema is newer than this build")
 )

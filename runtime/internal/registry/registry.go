@@ -58,8 +58,16 @@ type Registry struct {
 
 // Join registers this process. If it and another live process exclude each other, because one of them has the database to itself, Join
 // returns that process, and this one has left again.
+//
+// On a full disk, a process that excludes no other goes on without its row, so that it can show pages. A later heartbeat registers it.
 func (r *Registry) Join(ctx context.Context) (rival *store.Process, err error) {
 	if err := r.Store.Register(ctx, r.row()); err != nil {
+		if errors.Is(err, store.ErrDiskFull) && !r.SingleOwner {
+			if owner, readErr := r.rival(ctx); owner == nil && readErr == nil {
+				r.Emit.HeartbeatWritten(ctx, err)
+				return nil, nil
+			}
+		}
 		return nil, fmt.Errorf("register process: %w", err)
 	}
 	r.beatAt.Store(time.Now().UnixNano())

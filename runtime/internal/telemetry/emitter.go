@@ -33,6 +33,7 @@ type Emitter struct {
 	tracer       trace.Tracer
 	denials      denials
 	streaks      streaks
+	fullDiskAt   atomic.Int64 // Unix seconds of the last line about a full disk
 }
 
 // New returns an Emitter. The sink and the tracer may be nil.
@@ -52,9 +53,18 @@ func (e *Emitter) Emit(ctx context.Context, event Event) {
 }
 
 func (e *Emitter) write(ctx context.Context, event *Event) {
+	if event.Failure.isDiskFull && event.Kind.Level >= slog.LevelWarn && !e.mayLogFullDisk() {
+		return
+	}
 	if e.log.Enabled(ctx, event.Kind.Level) {
 		e.log.LogAttrs(ctx, event.Kind.Level, event.Kind.message, event.attributes()...)
 	}
+}
+
+// mayLogFullDisk reports true once a minute. Each part of the runtime fails on a full disk, and the log is often on the same one.
+func (e *Emitter) mayLogFullDisk() bool {
+	now, last := time.Now().Unix(), e.fullDiskAt.Load()
+	return now-last >= 60 && e.fullDiskAt.CompareAndSwap(last, now)
 }
 
 // pass calls the sink, which is application code.

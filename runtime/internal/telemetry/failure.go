@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
@@ -13,6 +14,8 @@ type Failure struct {
 	Kind  string // the Go type of the innermost error, or "panic"
 	Text  string
 	Stack string // of a panic
+
+	isDiskFull bool
 }
 
 // FailureOf describes an error. The methods of an error may be application code, which can panic or end its goroutine: never call
@@ -21,7 +24,7 @@ func FailureOf(err error) Failure {
 	if err == nil {
 		return Failure{}
 	}
-	f := Failure{Kind: errorKind(err), Text: usererror.CleanText(errorText(err), 8<<10)}
+	f := Failure{Kind: errorKind(err), Text: usererror.CleanText(errorText(err), 8<<10), isDiskFull: errors.Is(err, store.ErrDiskFull)}
 	if p, ok := errors.AsType[*actors.Panicked](err); ok {
 		f.Stack = p.Stack
 	}

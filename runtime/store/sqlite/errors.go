@@ -63,7 +63,9 @@ func translate(doing string, err error) error {
 	switch {
 	case transient(c):
 		return fmt.Errorf("%s: %w: %w", doing, store.ErrTransient, err)
-	case c&0xff == lib.SQLITE_READONLY, c&0xff == lib.SQLITE_FULL, c&0xff == lib.SQLITE_PERM:
+	case c&0xff == lib.SQLITE_FULL, c == lib.SQLITE_IOERR_SHMSIZE:
+		return fmt.Errorf("%s: %w: %w", doing, store.ErrDiskFull, err)
+	case c&0xff == lib.SQLITE_READONLY, c&0xff == lib.SQLITE_PERM:
 		return fmt.Errorf("%s: %w: %w", doing, store.ErrNotWritable, err)
 	case c&0xff == lib.SQLITE_IOERR:
 		return fmt.Errorf("%s: %w: %w", doing, store.ErrTransient, err)

@@ -413,6 +413,11 @@ func (s *engine) configure(ctx context.Context, c *conn, reader bool) error {
 	if err := keepTemporariesInMemory(ctx, c); err != nil {
 		return err
 	}
+	if s.path != "" {
+		if err := keepLogFiles(c.dc); err != nil {
+			return err
+		}
+	}
 	if s.cfg.NoUpgrade && !reader { // the rest writes to the file, which open may still refuse
 		return nil
 	}

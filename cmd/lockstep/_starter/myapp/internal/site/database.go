@@ -52,7 +52,7 @@ func openExistingDatabase(ctx context.Context, address string) (*database, error
 }
 
 func (db *database) close() error {
-	return errors.Join(db.store.Close(), db.Close())
+	return errors.Join(db.Close(), db.store.Close()) // in this order, SQLite keeps what a start on a full disk needs
 }
 
 // transact calls work in a transaction, which commits unless work returns an error. The isolation level is fixed, because stricter
