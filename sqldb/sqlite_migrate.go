@@ -87,7 +87,8 @@ type sqliteLock struct {
 }
 
 func openSQLiteLock(file string) (*sqliteLock, error) {
-	pool, err := sql.Open("sqlite", sqliteName(file+lockSuffix, nil, "busy_timeout(100)"))
+	withoutJournal := url.Values{"_pragma": {"journal_mode(memory)"}} // a full disk has no space for one
+	pool, err := sql.Open("sqlite", sqliteName(file+lockSuffix, withoutJournal, "busy_timeout(100)"))
 	return &sqliteLock{pool: pool}, err
 }
 
