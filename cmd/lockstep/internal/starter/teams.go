@@ -25,6 +25,11 @@ var teamsRepairs = append(make([]Repair, 3),
 			"If the table earlier_team_roles has a role that your code lacks, the server does not start, and names that line.",
 		Files: []string{SiteFolder + "/app.go", SiteFolder + "/team.go", SiteFolder + "/team_list.go", SiteFolder + "/team_roles.go"},
 	},
+	Repair{
+		Text: "On a closed site, any user could let a stranger in with a team's invitation. Now only an admin can. Look for strangers in the table users.\n" +
+			"A field that refers to users without --team or --admin lists the users of all teams: remove it.",
+		Files: []string{SiteFolder + "/team_invitation.go", SiteFolder + "/team_list.go"},
+	},
 )
 
 // hasFilesOfTeams reports whether an application has files that it has together only if it has got them from Lockstep.
