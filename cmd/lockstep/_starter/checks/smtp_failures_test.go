@@ -132,6 +132,21 @@ func TestSMTPNoticeToAConfirmedAddressOutlastsAnOutageOfItsDomain(t *testing.T) 
 	})
 }
 
+func TestSMTPResetForAConfirmedAddressOutlastsAnOutageOfItsDomain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		server := &smtpServer{}
+		s := openSiteWithSMTP(t, server)
+		s.Exec(`UPDATE users SET email = 'ben@example.com'`)
+		server.refusal.Store("450 4.1.2 Domain not found")
+		s.requestLink("/forgot-password", "ben@example.com")
+		time.Sleep(2 * time.Minute)
+		sitetest.Want(t, "during the outage", s.alarms(), "doctor, send_link fails")
+		server.refusal.Store("")
+		time.Sleep(5 * time.Minute)
+		sitetest.Want(t, "links", len(server.received), 1)
+	})
+}
+
 func TestSMTPServerThatConfirmsLateGetsOneCopy(t *testing.T) {
 	for delay, alarms := range map[time.Duration]string{20 * time.Second: "", 45 * time.Second: "", 3 * time.Minute: "1 given up"} {
 		synctest.Test(t, func(t *testing.T) {

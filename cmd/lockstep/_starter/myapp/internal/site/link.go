@@ -177,11 +177,10 @@ func (a *App) sendLink(ctx context.Context, job actors.JobCall[LinkOrder]) error
 		return fmt.Errorf("store the link: %w", err)
 	}
 	link := a.config.baseURL + "/link?token=" + token
-	subject, text := "Your password for "+appName, resetText
 	if acc.isNew() {
-		subject, text = "Welcome to "+appName, welcomeText
+		return a.sendToTypedAddress(ctx, job.Attempt, message{to: acc.email, subject: "Welcome to " + appName, body: fmt.Sprintf(welcomeText, link)})
 	}
-	return a.sendToTypedAddress(ctx, job.Attempt, message{to: acc.email, subject: subject, body: fmt.Sprintf(text, link)})
+	return a.config.mailer.send(ctx, message{to: acc.email, subject: "Your password for " + appName, body: fmt.Sprintf(resetText, link)})
 }
 
 // accountForLink returns the account that a statement selects. It returns sql.ErrNoRows also if that account may not use a link now,
