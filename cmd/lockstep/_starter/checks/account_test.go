@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/go-chi/chi/v5"
@@ -358,4 +359,22 @@ func TestOnlyTheUsersOwnSignOutDeletesTheBrowsersDrafts(t *testing.T) {
 	sitetest.Want(t, "after a sign-out", deletesDrafts(ada), true)
 	sitetest.Want(t, "deletion", tryOwnDeletion(ben, password), "")
 	sitetest.Want(t, "after the deletion of the account", deletesDrafts(ben), true)
+}
+
+func TestOperatorLearnsThatTheDatabaseKeepsAClosedAccount(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, ada := openSiteWithOwnRows(t)
+		id := s.idOfUser("ada")
+		s.Exec(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < $3)
+			INSERT INTO own_rows SELECT CAST(i AS text), $1, $2 FROM n`, s.idOfUser("ben"), id, rowsPerErasure)
+		s.Exec(`CREATE TABLE kept_rows (own_row_id text REFERENCES own_rows)`)
+		s.Exec(`INSERT INTO kept_rows VALUES ('ada')`)
+		sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
+		time.Sleep(2 * time.Minute)
+		sitetest.Want(t, "alarms", s.alarms(), "doctor, erase_user fails")
+
+		s.Exec(`DELETE FROM kept_rows`)
+		time.Sleep(5 * time.Minute)
+		sitetest.Want(t, "her account after the repair", s.Count("users WHERE id = '"+id+"'"), 0)
+	})
 }

@@ -9,6 +9,7 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"regexp"
 	"time"
@@ -40,7 +41,11 @@ var (
 func (a *App) erasureJobs() []actors.JobExecutor {
 	inTransaction := func(job *actors.JobType[ErasedUser], erasePart func(context.Context, *sql.Tx, ErasedUser) error) actors.JobExecutor {
 		return job.By(func(ctx context.Context, call actors.JobCall[ErasedUser]) error {
-			return a.TransactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error { return erasePart(ctx, tx, call.In) })
+			err := a.TransactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error { return erasePart(ctx, tx, call.In) })
+			if refusal, ok := errors.AsType[*actors.Rejected](err); ok { // it would end the job without alerting the operator
+				return fmt.Errorf("the account %s is closed, but a foreign key or a trigger keeps its rows: %s", call.In.UserID, refusal.Message)
+			}
+			return err
 		})
 	}
 	return []actors.JobExecutor{
