@@ -190,6 +190,9 @@ func (a *App) confirmEmailChange(w http.ResponseWriter, r *http.Request, in Emai
 	}
 	var acc account
 	err = a.TransactWithJobs(r.Context(), func(ctx context.Context, tx *sql.Tx) error {
+		if err := a.endAdmission(ctx, tx, user.Email); err != nil {
+			return err
+		}
 		acc, err = storeNewEmail(ctx, tx, user.ID, passwordVersion, email)
 		if err != nil {
 			return err

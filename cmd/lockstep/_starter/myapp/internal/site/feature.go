@@ -31,7 +31,8 @@ type Feature struct {
 	PublicRoutes         func(*App, chi.Router) // for all visitors, signed in or not
 	RoutesWithoutSession func(*App, chi.Router) // for programs, as with a webhook; the handler has no user, and must check the sender
 
-	invites func(ctx context.Context, tx *sql.Tx, email string) (inviterRank, error) // returns who has invited an address
+	invites             func(ctx context.Context, tx *sql.Tx, email string) (inviterRank, error) // returns who has invited an address
+	endAdminInvitations func(ctx context.Context, tx *sql.Tx, email string) error                // deletes those that let the address register
 
 	JobContext func(*App, context.Context) context.Context // gives the job of an import what Middleware gives a request, for the rules
 

@@ -125,6 +125,19 @@ func (a *App) inviterOf(ctx context.Context, tx *sql.Tx, email string) (inviterR
 	return highest, nil
 }
 
+// endAdmission is for an address that a user gives up. On a closed site, its invitations have given an account, and must not give another.
+func (a *App) endAdmission(ctx context.Context, tx *sql.Tx, email string) error {
+	for _, f := range a.features {
+		if f.endAdminInvitations == nil || !a.config.registration.isClosed {
+			continue
+		}
+		if err := f.endAdminInvitations(ctx, tx, email); err != nil {
+			return fmt.Errorf("end the invitations of the old address: %w", err)
+		}
+	}
+	return nil
+}
+
 // inviteUser lets an address register for a week. Its account exists at once, without a password, so "admin grant" can follow.
 func (a *App) inviteUser(ctx context.Context, typed string) error {
 	email := normalizeEmail(typed)

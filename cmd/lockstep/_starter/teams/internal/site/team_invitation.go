@@ -88,6 +88,11 @@ func inviterToTeam(ctx context.Context, tx *sql.Tx, email string) (inviterRank, 
 	return noInviter, err
 }
 
+func deleteInvitationsOfAdmins(ctx context.Context, tx *sql.Tx, email string) error {
+	_, err := tx.ExecContext(ctx, `DELETE FROM invitations WHERE email = $1 AND sender_id IN (SELECT id FROM users WHERE admin) -- all teams`, email)
+	return err
+}
+
 // addInvitation renews an invitation that exists, with the new role, and sends its e-mail again.
 func (a *App) addInvitation(r *http.Request, tx *sql.Tx, in Invitation) error {
 	ctx := r.Context()

@@ -89,3 +89,20 @@ func TestMemberWhoAcceptsAnInvitationGetsItsRoleOrIsToldWhyNot(t *testing.T) {
 	sitetest.Want(t, "a member accepts", s.Post(ben, "/teams/acme/invitation/accept", `{}`), http.StatusOK)
 	sitetest.Want(t, "owners", s.Count(`memberships WHERE role = 'owner'`), 2)
 }
+
+func TestInvitationOfAnAdminGivesAClosedSiteOnlyOneAccount(t *testing.T) {
+	t.Parallel()
+	s := openSiteOn(t, "", withRegistration(t, "invitation"))
+	sitetest.Must(t, s.inviteUser(t.Context(), "ada@example.com"))
+	s.NextMail()
+	ada := s.Admin("ada")
+	s.Join("ada", "acme", "owner")
+	s.Post(ada, acmePage, `{"email": "ben@example.com"}`)
+	s.NextMail()
+
+	ben := s.User("ben")
+	sitetest.Want(t, "new address", tryNewEmail(ben, "stranger@example.org", password), "")
+	ben.Get(s.NextLink()).Form("main form").Submit()
+	s.requestLink("/register", "ben@example.com")
+	sitetest.Want(t, "users", s.Count("users"), 2)
+}

@@ -70,7 +70,9 @@ func teamFeature() Feature {
 		Middleware: func(a *App) func(http.Handler) http.Handler { return a.provideTeams },
 		JobContext: func(a *App, ctx context.Context) context.Context { return a.withTeamAccess(ctx, Team{}) },
 		Sidebar:    teamSwitcher(),
-		invites:    inviterToTeam,
+
+		invites:             inviterToTeam,
+		endAdminInvitations: deleteInvitationsOfAdmins,
 
 		BeforeUserDeletion: (*App).leaveAllTeams,
 		userDeletionNote:   teamDepartureNote,
