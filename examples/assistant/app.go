@@ -59,7 +59,7 @@ func (a *app) routes() http.Handler {
 	r.Handle("/icon.svg", http.FileServerFS(files))
 	r.Handle("/", http.RedirectHandler("/chats/general", http.StatusSeeOther))
 	r.Get("/new", newChat)
-	r.Post("/sign-out", a.revokePreviousUser(signOut))
+	r.Post("/sign-out", a.revokePreviousUser(a.signOut))
 	r.Route("/chats/{id:[a-z0-9-]{1,40}}", func(r chi.Router) {
 		stay := web.Answer{Stay: true, Again: a.showChat}
 		enter := web.Answer{NextFor: func(r *http.Request, _ any) string { return pathOf(chi.URLParam(r, "id")) }, Again: showSignIn}

@@ -66,9 +66,9 @@ func (a *app) signIn(w http.ResponseWriter, _ *http.Request, in Credentials) err
 	return nil
 }
 
-func signOut(w http.ResponseWriter, r *http.Request) {
+func (a *app) signOut(w http.ResponseWriter, r *http.Request) {
 	http.SetCookie(w, &http.Cookie{Name: cookieName, Path: "/", MaxAge: -1})
-	web.DeleteDrafts(w, r)
+	a.live.DeleteDrafts(w, r)
 	http.Redirect(w, r, "/", http.StatusSeeOther)
 }
 

@@ -77,7 +77,7 @@ func (s *site) signIn(_ http.ResponseWriter, r *http.Request, in Credentials) er
 }
 
 func (s *site) signOut(w http.ResponseWriter, r *http.Request, _ actors.None) error {
-	web.DeleteDrafts(w, r)
+	s.live.DeleteDrafts(w, r)
 	return s.setUser(r.Context(), "")
 }
 

@@ -48,7 +48,7 @@ func routes(live *web.Live) http.Handler {
 	r.Post("/remove", web.Action(live, Remove, web.To(board), web.Answer{Stay: true, Again: showBoard}, setAuthor))
 	r.Get("/sign-in", live.Page(showSignIn))
 	r.Post("/sign-in", revokePreviousUser(live, web.HandleCommand(live, SignIn, signIn, web.Answer{Next: "/", Again: showSignIn})))
-	r.Post("/sign-out", revokePreviousUser(live, signOut))
+	r.Post("/sign-out", revokePreviousUser(live, signOut(live)))
 	return r
 }
 

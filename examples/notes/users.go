@@ -60,13 +60,15 @@ func signIn(_ http.ResponseWriter, r *http.Request, in Credentials) error {
 }
 
 // signOut ends the session of this browser.
-func signOut(w http.ResponseWriter, r *http.Request) {
-	if err := sessions.Destroy(r.Context()); err != nil {
-		sessions.ErrorFunc(w, r, err)
-		return
+func signOut(live *web.Live) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		live.DeleteDrafts(w, r)
+		if err := sessions.Destroy(r.Context()); err != nil {
+			sessions.ErrorFunc(w, r, err)
+			return
+		}
+		http.Redirect(w, r, "/", http.StatusSeeOther)
 	}
-	web.DeleteDrafts(w, r)
-	http.Redirect(w, r, "/", http.StatusSeeOther)
 }
 
 // revokePreviousUser wraps the handlers that replace a session. An open page has the rights with which it connected, so Revoke makes all

@@ -51,12 +51,12 @@ func (s *site) signIn(_ http.ResponseWriter, r *http.Request, in Credentials) (n
 // signOut deletes the session, so that copies of its cookie are worthless too. The browser keeps its cart in a new session.
 func (s *site) signOut(w http.ResponseWriter, r *http.Request) {
 	ctx := r.Context()
+	s.live.DeleteDrafts(w, r)
 	s.sessions.Remove(ctx, sessionStaffUntil)
 	if err := s.renewSession(ctx); err != nil {
 		s.fail(w, r, err)
 		return
 	}
-	web.DeleteDrafts(w, r)
 	redirect(w, r, "/")
 }
 

@@ -1,7 +1,7 @@
 // The tab's one store of drafts. It is in sessionStorage, and in memory while that is full or missing.
 
 import { dom } from "../page/dom.js";
-import { lastSignOut, noteInUse, signOutBeforeEntries } from "../page/sign_out.js";
+import { lastSignOut, noteInUse, readSignOuts, signOutBeforeEntries } from "../page/sign_out.js";
 
 /** @import { Draft } from "./draft_content.js" */
 
@@ -19,10 +19,15 @@ export function readDrafts() {
 	return withoutSignedOut(drafts).filter(({ until }) => !until || until > Date.now());
 }
 
-/** Leaves out the drafts whose entries were made before the last sign-out. @param {Draft[]} drafts */
+/**
+ * Leaves out the drafts whose user has signed out since their entries. A guest's draft ends with any sign-out.
+ * @param {Draft[]} drafts
+ */
 function withoutSignedOut(drafts) {
-	const last = drafts.length ? lastSignOut() : "";
-	return drafts.filter(({ signOut = last }) => !last || signOut === last);
+	const signOuts = drafts.length ? readSignOuts() : [];
+	const hasEnded = (/** @type {Draft} */ { signOut = lastSignOut(), user }) =>
+		signOuts.some(([time, tag]) => time > signOut && (!user || user.startsWith(tag)));
+	return drafts.filter((draft) => !hasEnded(draft));
 }
 
 /** Returns a list from the tab's storage. @param {string} item @returns {any[]} */

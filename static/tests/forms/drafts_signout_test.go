@@ -110,3 +110,24 @@ func TestS47_ExpiredSessionKeepsDraftsAlsoAfterAnEarlierSignOut(t *testing.T) {
 		fixture.WaitJS(p, `text.value`, "Private")
 	})
 }
+
+func TestS47_ExpiredSessionKeepsDraftsAfterTheSignOutOfAnotherUser(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openAsAda(t, p)
+	p.Type("#text", "Private")
+	s.follow("#away", "/away")
+	p.Goto("about:blank")
+
+	other := p.Tab()
+	s.Set(func() { s.User = "ben" })
+	s.load(other, "/")
+	signOut(other)
+
+	s.signInAda()
+	p.Goto(s.URL + "/thanks")
+	p.Goto(s.URL + "/away") // the client has run by now
+	fixture.WantJS(t, p, hasPrivateDraft, "true")
+	s.load(other, "/")
+	signOut(other)
+	p.WaitFor("!" + hasPrivateDraft)
+}

@@ -86,8 +86,8 @@ func openMemoSite(t *testing.T, p fixture.Window, content func(query url.Values)
 	r.Post("/memo", web.Handle(live, memoForm, store, web.Answer{Stay: true, Again: page}))
 	r.Post("/memo/next", web.Handle(live, memoForm, store, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
 	r.Post("/sign-out", func(w http.ResponseWriter, r *http.Request) {
+		live.DeleteDrafts(w, r)
 		s.Set(func() { s.User = "" })
-		web.DeleteDrafts(w, r)
 		http.Redirect(w, r, "/thanks", http.StatusSeeOther)
 	})
 

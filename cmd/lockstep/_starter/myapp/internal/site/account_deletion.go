@@ -56,7 +56,7 @@ func (a *App) deleteOwnAccount(w http.ResponseWriter, r *http.Request, in OwnDel
 		return err
 	}
 	slog.Info("deleted an account", "user", acc.id, "address", a.config.clientAddress(r))
-	web.DeleteDrafts(w, r)
+	a.live.DeleteDrafts(w, r)
 	return a.endSession(r.Context())
 }
 

@@ -105,7 +105,7 @@ func (a *App) signIn(w http.ResponseWriter, r *http.Request, in Credentials) err
 }
 
 func (a *App) signOut(w http.ResponseWriter, r *http.Request, _ actors.None) error {
-	web.DeleteDrafts(w, r)
+	a.live.DeleteDrafts(w, r)
 	return a.endSession(r.Context())
 }
 
