@@ -198,6 +198,33 @@ func TestMarkOnTwoLinesIsAQuestion(t *testing.T) {
 	}, idle)
 }
 
+func TestSkippedCopyStaysANewRecordWhenItIsCorrected(t *testing.T) {
+	withTeas(t, func(t *testing.T, s site, export string) {
+		file := export + edited(lineWith(export, "Bancha"), "Bancha", "Matcha", "draft", "drat")
+		page, _ := s.answer(attachCSV(s.ada.Load(itemList+"/import"), file), []string{"copies=add"})
+		corrected := edited(s.download(s.ada, page.URL()+"/skipped.csv"), "drat", "draft")
+		page = s.finishImport(s.ada, attachCSV(s.ada.Load(itemList+"/import"), corrected))
+		want(t, "result", page.Text("td.result"), "New row")
+	}, idle)
+}
+
+func TestSecondImportAddsNoTwinOfARowThatTheFirstHasHandedOver(t *testing.T) {
+	withWorkshop(t, func(t *testing.T, w *workshop) {
+		const orders = acme + "/orders"
+		file := edited(w.download(w.ben, orders+".csv"), ",Ben,", ",Dee,")
+		confirmCSV(uploadCSV(w.ben, orders, file))
+		want(t, "status", checkCSV(w.ben, orders, file).Text("#import-status"), "The list already has all rows")
+	})
+}
+
+func TestLineWhoseUpdateWasUndoneIsNewWithoutItsMark(t *testing.T) {
+	withTeas(t, func(t *testing.T, s site, export string) {
+		file := edited(export, "Bancha", "Matcha")
+		undoCSV(confirmCSV(uploadCSV(s.ada, itemList, file)))
+		want(t, "counts", checkCSV(s.ada, itemList, withoutMarks(file)).Text("#import-counts"), "New: 1. Changed: 0. Equal: 2. With errors: 0.")
+	})
+}
+
 func TestAlteredMarkIsAnErrorAndALineWithoutOneIsNew(t *testing.T) {
 	withTeas(t, func(t *testing.T, s site, export string) {
 		line := lineWith(export, "Bancha")

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -30,9 +31,15 @@ type batch struct {
 	written, rest                 []written // the second has the entries of kept
 }
 
-// skip lists a row with its problems.
-func (r run) skip(b *batch, e entry, problems []actors.Problem) {
-	b.problems, b.skipped = append(b.problems, r.problemsOf(e.Row, problems)...), append(b.skipped, e.Row)
+// skip lists a row with its problems. A new row loses its mark. Otherwise the copy of a line would update its original when the user
+// corrects and uploads the skipped rows.
+func (r run) skip(b *batch, e entry, problems []actors.Problem, isNew bool) {
+	b.problems = append(b.problems, r.problemsOf(e.Row, problems)...)
+	if column := r.imp.MarkColumn(); isNew && column >= 0 && column < len(e.Cells) {
+		e.Cells = slices.Clone(e.Cells)
+		e.Cells[column] = ""
+	}
+	b.skipped = append(b.skipped, e.Row)
 }
 
 // inBatches calls work, which raises the position, until that has reached an end. It commits whenever a batch has to end. With the last

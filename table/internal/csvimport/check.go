@@ -165,7 +165,7 @@ func (r run) count(b *batch, f finding) verdict {
 	b.newer = append(b.newer, f.newer...)
 	switch {
 	case len(f.Problems) > 0:
-		r.skip(b, f.entry, f.listed)
+		r.skip(b, f.entry, f.listed, f.marking == marking{} && r.refusalOfRow(f.Row) == "")
 		return verdict{Action: Skip}
 	case f.Action == Pass:
 		if r.keyField == "" {

@@ -21,13 +21,17 @@ type rowKey struct {
 	Cells  string `json:"c,omitempty"` // has labels in place of the references to its own table; it is "" if that makes no difference
 
 	Marked string `json:"m,omitempty"` // the id of the stored row that its mark names, in place of both digests
+	Edited string `json:"e,omitempty"` // the cells of a row with such a mark, which only a later import compares
 }
 
-func (k rowKey) cells() string { return cmp.Or(k.Cells, k.Values) }
+func (k rowKey) cells() string { return cmp.Or(k.Cells, k.Values, k.Edited) }
 
 func (r reader) keyOf(e entry, m marking) (k rowKey) {
-	if len(e.Problems) > 0 || m != (marking{}) {
+	if len(e.Problems) > 0 {
 		return rowKey{Marked: m.ID}
+	}
+	if m != (marking{}) {
+		return rowKey{Marked: m.ID, Edited: r.keyOf(e, marking{}).cells()}
 	}
 	fields, labels := r.filled(), []string{}
 	if len(e.links) == 0 {
@@ -58,7 +62,7 @@ func findEqual(equal []equalRow, position int) (int, bool) {
 	return slices.BinarySearchFunc(equal, position, func(e equalRow, position int) int { return e.Position - position })
 }
 
-// recentImport is one that has stored rows in the same list.
+// recentImport is one that has added or updated rows in the same list.
 type recentImport struct {
 	ID     string `db:"id"`
 	UserID string `db:"user_id"`
@@ -180,6 +184,9 @@ func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, erro
 		if isMarked[id] {
 			return
 		}
+		if madeOf[id].Before != nil { // an update counts only if the user no longer sees its row, which a mark would otherwise name
+			delete(madeOf, id)
+		}
 		content := r.into.ContentOf(stored, fields)
 		if found := matchCells(id); found == nil {
 			m.add(byValues, content, "")
@@ -202,7 +209,7 @@ func (r run) findEqualRows(ctx context.Context, keys []rowKey) ([]equalRow, erro
 	return equal, err
 }
 
-// recentRow is a row that a recent import has added.
+// recentRow is a row that a recent import has added or updated.
 type recentRow struct {
 	importer.Written
 	cells string

@@ -273,6 +273,6 @@ func update(ctx context.Context, tx *sql.Tx, imp Import) error {
 		return err
 	}
 	const write = `UPDATE csv_imports SET expires = $2, step = $3, state = $4, stored = $5, document = $6 WHERE id = $1`
-	_, err = tx.ExecContext(ctx, write, imp.ID, imp.expires(), imp.Step, string(imp.State), imp.Stored, string(document))
+	_, err = tx.ExecContext(ctx, write, imp.ID, imp.expires(), imp.Step, string(imp.State), imp.Stored+imp.Updated, string(document))
 	return err
 }

@@ -154,7 +154,7 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 		refused[i].Field = cmp.Or(p.Field, s.keyField) // its cell names the record
 	}
 	if len(refused) > 0 {
-		s.skip(b, e, refused)
+		s.skip(b, e, refused, v.Action == Add)
 		b.next.Late++
 	} else if err == nil {
 		s.noteStored(b, number, v.ID, before)
@@ -164,17 +164,16 @@ func (s *storer) storeRow(ctx context.Context, b *batch, number int) (err error)
 
 // noteStored gets the earlier values of an updated row, and nil for an added one.
 func (s *storer) noteStored(b *batch, number int, id string, before importer.Values) {
-	w := written{Row: number, Written: importer.Written{ID: id, Before: before}}
+	w := written{Row: number, Written: importer.Written{ID: id, Before: before}, Cells: s.cells[number]}
 	if before == nil {
 		b.next.Stored++
-		w.Cells = s.cells[number]
 	} else {
 		b.next.Updated++
 	}
 	if s.imp.HasLinks {
 		b.targets.add(storedRow(strconv.Itoa(number)), id)
 	}
-	if before == nil || len(before) > 0 && s.imp.MayUndo && s.into.CanRevert() {
+	if before == nil || len(before) > 0 && s.into.CanRevert() {
 		b.written = append(b.written, w)
 	}
 }

@@ -24,7 +24,7 @@ const maxJoinedRows = 1000
 type written struct {
 	importer.Written
 	Row   int    `json:"line"`
-	Cells string `json:"cells,omitempty"` // of the rowKey of an added row
+	Cells string `json:"cells,omitempty"` // of its rowKey
 
 	RefersTo []string `json:"refers_to,omitempty"`
 	Replaces string   `json:"replaces,omitempty"`  // the version before these references

@@ -14,7 +14,7 @@ var (
 	textRequired    = texts.New("Required columns")
 	textOptional    = texts.New("Optional columns")
 	textPreset      = texts.New("Rows with nothing in “{label}” get “{value}”.")
-	textOmitted     = texts.New("Files and lines are not imported, so these stay empty: {labels}.")
+	textOmitted     = texts.New("Files and lines are not imported, so these stay empty in new rows: {labels}.")
 	textFile        = texts.New("CSV file")
 	textLimits      = texts.New("Up to {size} and {count} rows")
 	textChooseFile  = texts.New("Choose a CSV file.")

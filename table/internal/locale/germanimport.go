@@ -64,8 +64,8 @@ var germanOfPages = map[string]string{
 	"Import":          "Import",
 	"Choose a CSV file, best with a row of column names. You will see what happens before anything is imported.": "" +
 		"Wählen Sie eine CSV-Datei, am besten mit einer Zeile von Spaltennamen. Sie sehen das Ergebnis, bevor etwas importiert wird.",
-	"Files and lines are not imported, so these stay empty: {labels}.": "Dateien und Positionen werden nicht importiert, daher bleibt Folgendes leer: {labels}.",
-	"Rows with nothing in “{label}” get “{value}”.":                    "Zeilen ohne Wert in „{label}“ erhalten „{value}“.",
+	"Files and lines are not imported, so these stay empty in new rows: {labels}.": "Dateien und Positionen werden nicht importiert, daher bleibt in neuen Zeilen Folgendes leer: {labels}.",
+	"Rows with nothing in “{label}” get “{value}”.":                                "Zeilen ohne Wert in „{label}“ erhalten „{value}“.",
 
 	"Required columns":              "Pflichtspalten",
 	"Optional columns":              "Optionale Spalten",
