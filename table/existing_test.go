@@ -172,6 +172,35 @@ func TestAnyKeyOfAnExistingTableHasAnID(t *testing.T) {
 	})
 }
 
+func TestSetAndDeleteTakeAnyNumberOfKeysOfEachType(t *testing.T) {
+	type keyed struct {
+		ID   string `json:"id" db:"key" fieldtag:"key" form:"server"`
+		Name string `json:"name" db:"name" fieldtag:"title"`
+	}
+	withShop(t, func(t *testing.T, s shop) {
+		for i, c := range []struct {
+			key            table.KeyType
+			column, format string
+		}{
+			{table.IntegerKey, "integer", "%d"},
+			{table.UUIDKey, "uuid", "abcdef00-0000-0000-0000-%012d"},
+			{table.TextKey, "varchar(12)", "k%d"},
+		} {
+			name, ids := fmt.Sprint("keyed", i), []string{"99999999999", "'"}
+			for n := range 70_000 {
+				ids = append(ids, fmt.Sprintf(c.format, n))
+			}
+			s.exec(fmt.Sprintf(`CREATE TABLE %s (key %s PRIMARY KEY, name text); INSERT INTO %[1]s VALUES ('%[3]s', ''), ('%s', ''), ('%s', '')`,
+				name, c.column, ids[2], ids[len(ids)-1], fmt.Sprintf(c.format, 70_000)))
+			rows := table.New[keyed](s.shared, table.Def{Name: name, Alias: "k", Existing: &table.Existing{Key: c.key}})
+			must(t, s.transact(func(tx *sql.Tx) error { return errorOf(rows.AllIn("").Set(t.Context(), tx, ids, `name = ?`, "set")) }))
+			want(t, "changed rows with "+c.column, s.count(name+` WHERE name = 'set'`), 2)
+			must(t, deleteRows(s.database, rows, ids...))
+			want(t, "remaining rows with "+c.column, s.count(name), 1)
+		}
+	})
+}
+
 func TestExistingTableWithAScopeKeepsEachStatementInIt(t *testing.T) {
 	withShop(t, func(t *testing.T, s shop) {
 		type tool struct {

@@ -10,6 +10,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/stdlib"
+
+	"github.com/lockstep-go/lockstep/table"
 )
 
 // addTickets adds tickets with a tag and some lines each, and returns their ids.
@@ -52,20 +54,37 @@ func TestDeletionAndUndoNeedNoStatementForEachRowOrLine(t *testing.T) {
 		if !h.isPostgres {
 			t.Skip("only the driver of PostgreSQL reports its statements")
 		}
-		ids, rows, counter := h.addTickets(25, 100), h.tickets.For(h.requestBy("ada", "")), new(statementCounter)
-		config, err := pgx.ParseConfig(h.address)
-		must(t, err)
-		config.Tracer = counter
-		counted := database{DB: stdlib.OpenDB(*config), t: t}
-		defer func() { must(t, counted.Close()) }()
+		ids := h.addTickets(25, 100)
+		wantFewStatements(h.database, h.tickets.For(h.requestBy("ada", "")), ids, 40)
 
-		must(t, counted.transact(func(tx *sql.Tx) error { return errorOf(rows.DeleteWithUndo(t.Context(), tx, ids)) }))
-		deletion := counter.Swap(0)
-		must(t, counted.transact(func(tx *sql.Tx) error { return errorOf(rows.Restore(t.Context(), tx, ids)) }))
-		if undo := counter.Load(); deletion > 40 || undo > 40 {
-			t.Errorf("the deletion has %d statements and its undo %d, want at most 40 each", deletion, undo)
-		}
+		h.exec(`UPDATE tickets SET order_id = 'roof' WHERE id LIKE 't%'`)
+		h.orders.OnWrite(func(ctx context.Context, tx *sql.Tx, o orderWrite) error {
+			if o.Kind != table.Delete {
+				return nil
+			}
+			return errorOf(h.tickets.AllIn(o.Scope).Delete(ctx, tx, append(ids, "smell")))
+		})
+		wantFewStatements(h.database, h.orders.For(h.requestBy("ada", "")), []string{"roof"}, 60)
+		want(t, "history of a row that the function has deleted", h.lastChange("ada", "smell"), "Ada restore")
 	})
+}
+
+// wantFewStatements deletes rows on PostgreSQL and restores them, and allows each of the two a number of statements.
+func wantFewStatements[T any](d database, rows table.Rows[T], ids []string, limit int64) {
+	t, counter := d.t, new(statementCounter)
+	t.Helper()
+	config, err := pgx.ParseConfig(d.address)
+	must(t, err)
+	config.Tracer = counter
+	counted := database{DB: stdlib.OpenDB(*config), t: t}
+	defer func() { must(t, counted.Close()) }()
+
+	must(t, counted.transact(func(tx *sql.Tx) error { return errorOf(rows.DeleteWithUndo(t.Context(), tx, ids)) }))
+	deletion := counter.Swap(0)
+	must(t, counted.transact(func(tx *sql.Tx) error { return errorOf(rows.Restore(t.Context(), tx, ids)) }))
+	if undo := counter.Load(); deletion > limit || undo > limit {
+		t.Errorf("the deletion has %d statements and its undo %d, want at most %d each", deletion, undo, limit)
+	}
 }
 
 // almostOver is the context of a transaction whose time limit is always a microsecond away.

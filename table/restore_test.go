@@ -97,6 +97,42 @@ func TestRestoreNamesTheValuesOfRenamedColumns(t *testing.T) {
 	}, withRestorePage)
 }
 
+func TestValuesOfRenamedFieldsCanBeReadAfterARestore(t *testing.T) {
+	type before struct {
+		ID    string `json:"id" db:"id" form:"server"`
+		Name  string `json:"name" db:"name" fieldtag:"title,line"`
+		Phone string `json:"phone" db:"phone" fieldtag:"line"`
+		Notes string `json:"notes" db:"notes" fieldtag:"text"`
+	}
+	type after struct {
+		ID      string `json:"id" db:"id" form:"server"`
+		Name    string `json:"name" db:"name" fieldtag:"title,line"`
+		Mobile  string `json:"mobile" db:"mobile" fieldtag:"line"`
+		Remarks string `json:"remarks" db:"remarks" fieldtag:"text"`
+	}
+	withShop(t, func(t *testing.T, s shop) {
+		w, def := createWorkshop(s), table.Def{Name: "clients", Alias: "c", History: true}
+		s.exec(`CREATE TABLE clients (id text PRIMARY KEY, team_id text, created bigint, name text, phone text NOT NULL, notes text NOT NULL DEFAULT '');
+			INSERT INTO clients VALUES ('c', 'acme', 1, 'Lee', '123', 'Ring twice')`)
+		var old *table.Table[before, teamID]
+		var clients *table.Table[after, teamID]
+		var log logs
+		w.site = s.serve(t, func(p *program) {
+			w.define(p, nil)
+			earlier := w.perTeam // of the previous build
+			earlier.Users = &table.Users{Of: userOf, Table: "people", Name: "name"}
+			old, clients = table.New[before](earlier, def), table.New[after](w.scope, def)
+			log = addLogs(p, "clients", clients)
+		})
+		must(t, errorOf(deleteAs(w, "ada", old, "c")))
+		s.exec(`ALTER TABLE clients RENAME COLUMN phone TO mobile; ALTER TABLE clients RENAME COLUMN notes TO remarks`)
+		must(t, errorOf(restoreAs(w, "ada", clients, "c")))
+		for _, user := range []string{"ada", "ben"} {
+			want(t, "history", firstLine(historyOf(w, user, clients, log, "c", 1)), "Ada restore Notes Ring twice>, Phone 123>")
+		}
+	})
+}
+
 func TestRestoreNamesDeletedTagsAndDroppedTables(t *testing.T) {
 	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
 		h.exec(`INSERT INTO ticket_lines VALUES ('l', 'acme', 1, 'smell', 0, NULL, 2, 100)`)

@@ -40,3 +40,22 @@ func TestImportFindsAKeyInAnotherCaseOfAnyLetter(t *testing.T) {
 		want(t, "the updated row", s.text(`SELECT level FROM contacts WHERE id = 'a'`), "high")
 	})
 }
+
+func TestRestoreIsRefusedBesideANewerValueInAnotherCase(t *testing.T) {
+	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
+		h.exec(`DROP INDEX tickets_unique_subject; CREATE UNIQUE INDEX tickets_unique_subject ON tickets (team_id, lower(subject));
+			UPDATE tickets SET subject = 'Müller' WHERE id = 'leak'`)
+		must(t, errorOf(deleteAs(h.workshop, "ada", h.tickets, "leak", "smell")))
+		h.exec(`UPDATE tickets SET subject = 'MÜLLER' WHERE id IN ('noise', 'other')`)
+		wantRefusal(t, "Restore", errorOf(restoreAs(h.workshop, "ada", h.tickets, "smell", "leak")),
+			"“Müller” cannot be restored, because another record now has “Müller” as its “Subject”. Change that record first.")
+		h.exec(`UPDATE tickets SET subject = 'Möller' WHERE id = 'noise'`)
+		must(t, errorOf(restoreAs(h.workshop, "ada", h.tickets, "smell", "leak")))
+
+		if !h.isPostgres { // stored twins come back together
+			h.exec(`UPDATE tickets SET subject = 'MÜLLER' WHERE id = 'noise'`)
+			must(t, errorOf(deleteAs(h.workshop, "ada", h.tickets, "leak", "noise")))
+			must(t, errorOf(restoreAs(h.workshop, "ada", h.tickets, "leak", "noise")))
+		}
+	})
+}

@@ -46,7 +46,9 @@ func (r *Rows) Restore(ctx context.Context, tx *sql.Tx, ids []string) (int64, er
 	if err := s.fitAll(ctx, flattened(pending...)); err != nil {
 		return 0, err
 	}
-	err = s.storeAll(ctx, pending)
+	if err = s.storeAll(ctx, pending); err == nil {
+		err = refuseRestoredTwins(ctx, tx, flattened(pending...))
+	}
 	if refused, ok := errors.AsType[refusedRow](err); ok {
 		err = refused.explain(ctx, tx)
 	}
@@ -77,7 +79,7 @@ func (s *restorer) storeAll(ctx context.Context, pending []*pendingRow) error {
 		if statement.IsRefusal(err) {
 			refused, err = append(refused, step...), nil
 		} else if err == nil {
-			err = s.finishAll(ctx, step...)
+			err = finishAll(ctx, s.to, step...)
 		}
 		if err != nil {
 			return err
@@ -85,7 +87,7 @@ func (s *restorer) storeAll(ctx context.Context, pending []*pendingRow) error {
 	}
 	return inPasses(ctx, s.to.tx, refused, func(p *pendingRow) error {
 		return inPasses(ctx, s.to.tx, flattened(p), func(one *pendingRow) error { return s.insert(ctx, one) }, nil)
-	}, func(p *pendingRow) error { return s.finishAll(ctx, p) })
+	}, func(p *pendingRow) error { return finishAll(ctx, s.to, p) })
 }
 
 // flattened returns rows, each with all that were deleted with it.
@@ -182,20 +184,26 @@ func (p *pendingRow) parts() []*pendingRow {
 	return parts
 }
 
-// finishAll calls the hooks of rows that are back, and adds the restore to their histories.
-func (s *restorer) finishAll(ctx context.Context, back ...*pendingRow) error {
-	var plain []rowDifference
-	for _, p := range back {
-		if s.hook.Load() == nil && len(p.with) == 0 {
+// finishAll calls the hooks of rows that are back, and adds the restore to their histories. Neighbours in one table that need no hook
+// share their statements.
+func finishAll(ctx context.Context, to *catalog, back ...*pendingRow) (err error) {
+	for len(back) > 0 && err == nil {
+		r := back[0].rows
+		var plain []rowDifference
+		for _, p := range back {
+			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.hook.Load() != nil || len(p.with) > 0 {
+				break
+			}
 			plain = append(plain, rowDifference{p.id(), p.lost})
-		} else if err := p.finish(ctx, s.to); err != nil {
-			return err
 		}
+		if len(plain) == 0 {
+			err = back[0].finish(ctx, to)
+		} else if r.def.History {
+			err = r.addToHistory(ctx, to.tx, Restore, plain...)
+		}
+		back = back[max(len(plain), 1):]
 	}
-	if len(plain) == 0 {
-		return nil
-	}
-	return s.addToHistory(ctx, s.to.tx, Restore, plain...)
+	return err
 }
 
 // finish calls the hooks of the rows that are back with this one, and then its own. The row was captured before those were deleted, so
@@ -206,10 +214,8 @@ func (p *pendingRow) finish(ctx context.Context, to *catalog) error {
 	if len(p.with) > 0 {
 		absent := *w
 		absent.isAbsent = true
-		for _, other := range p.with {
-			if err := other.finish(withOuterWrite(ctx, &absent), to); err != nil {
-				return err
-			}
+		if err := finishAll(withOuterWrite(ctx, &absent), to, p.with...); err != nil {
+			return err
 		}
 		if err := to.reset(ctx, p.rows.def.Name, p.Columns); err != nil {
 			return err

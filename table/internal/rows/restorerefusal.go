@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
+	"errors"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -48,6 +49,9 @@ func (e refusedRow) explain(ctx context.Context, tx *sql.Tx) error {
 
 // findCause returns the code and the text of the message, and the field if the text names one.
 func (e refusedRow) findCause(ctx context.Context, tx *sql.Tx) (code, text string, field Column, err error) {
+	if twin, ok := errors.AsType[twinError](e.error); ok {
+		return "taken", textRestoreTaken, twin.field, nil
+	}
 	of, v := e.cause.rows, statement.ViolationOf(e.error)
 	for _, c := range of.recorded() {
 		if of.isUniqueIndex(v, c) {
