@@ -210,6 +210,10 @@ func (p *post) renderAgain(outcome *viewserver.Outcome) ([]byte, error) {
 		return nil, nil
 	}
 	outcome.Files = p.keptFiles()
+	// Such a request does not look up its key, under which a submit with an unknown outcome may be stored.
+	if senderOf(p.r) == browser && !p.kind().isPartOfSubmit() && outcome.Code != CodeOtherUser {
+		outcome.Key = p.form.Get(viewserver.FieldKey)
+	}
 	ctx, page := p.pageAgain(p.withEntries(outcome))
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)

@@ -234,6 +234,12 @@ func TestFormThatReturnsAfterAnUnknownOutcomeIsStoredOnce(t *testing.T) {
 	page := a.send(request("/unconfirmed", "_ls_form", a.formID(), "_ls_key", key, "note", "once"), http.StatusServiceUnavailable, `value="once"`)
 	a.send(request("/add", "_ls_form", a.formID(), "_ls_key", a.find(page, keyInPage), "note", "once"), http.StatusSeeOther)
 	a.has(1, 0)
+
+	key = a.find(a.send(httptest.NewRequest(http.MethodGet, "/", nil), http.StatusOK), keyInPage)
+	page = a.send(request("/unconfirmed", "_ls_form", a.formID(), "_ls_key", key, "note", "twice?"), http.StatusServiceUnavailable)
+	page = a.send(request("/add", "_ls_form", a.formID(), "_ls_key", a.find(page, keyInPage), "note", "twice?", "ls:render", "add:rows"), http.StatusOK)
+	a.send(request("/add", "_ls_form", a.formID(), "_ls_key", a.find(page, keyInPage), "note", "with a row"), http.StatusUnprocessableEntity, "may be saved")
+	a.has(2, 0)
 }
 
 func TestLogHasFailuresOfTheFileStoreThatGetNoAnswer(t *testing.T) {
