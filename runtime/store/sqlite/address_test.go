@@ -31,10 +31,10 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// filesHere returns the files in and below the working directory.
+// filesHere returns the files in and below the working directory, without those of the write-ahead log.
 func filesHere(t *testing.T) (names []string) {
 	must(t, filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() {
+		if err == nil && !d.IsDir() && !strings.HasSuffix(name, "-wal") && !strings.HasSuffix(name, "-shm") {
 			names = append(names, name)
 		}
 		return err

@@ -48,7 +48,7 @@ func TestInvitationSaysWhoCanGetAnAccount(t *testing.T) {
 		onPage, inMail string
 	}{
 		{"open", false, "cy@example.org", anyone, register},
-		{"invitation", true, "cy@example.org", anyone, register},
+		{"invitation", true, "cy@example.org", "Yours also lets a new person register", register},
 		{"invitation", false, "cy@example.org", onlyAdmins, askAdmin},
 		{"example.com", false, "cy@example.com", "an address at example.com. " + onlyAdmins, register},
 		{"example.com", false, "cy@example.org", onlyAdmins, askAdmin},
