@@ -103,6 +103,9 @@ func TestCorrectedFileGivesRowsTheReferencesThatTheFirstImportHadToLeaveOut(t *t
 		const all = `SELECT string_agg(line, ' ') FROM (
 			SELECT s.a || s.g || coalesce(h.a, '') AS line FROM samples s LEFT JOIN samples h ON h.id = s.h_id ORDER BY 1) AS lines`
 		want(t, "rows", s.text(all), "AnnyBoss Bossx BoyBoss CyyAnn DixCy")
+
+		page = checkCSV(s.ada, acme+"/samples", strings.Replace(file, "WRONG", "x", 1))
+		wantPart(t, "the corrected file again", page.Text("#import-counts"), "New: 0. Changed: 0.")
 	})
 }
 

@@ -228,6 +228,9 @@ func (r run) readRecentRows(ctx context.Context, isWanted func(cells string) boo
 				versions, err = r.into.ReadVersions(ctx, r.db, idsOf(part))
 			}
 			for _, w := range part {
+				if earlier, isKnown := found[w.ID]; isKnown && earlier.Before == nil && w.Before != nil {
+					continue // the row still counts for the line that has added it
+				}
 				if !r.into.ReusesIDs() || versions[w.ID] == w.Version {
 					found[w.ID] = recentRow{w.Written, w.Cells, imp.UserID == r.imp.UserID}
 				}
