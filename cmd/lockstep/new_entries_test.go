@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -141,11 +142,31 @@ func (b *starterBrowser) wantEntriesAfterBack(entries, link string) {
 	b.wantEntries(entries)
 }
 
-// wantEntriesAfterReload signs out as another tab would. The page then asks for a reload, which leads through the sign-in.
+// wantEntriesAfterReload ends the session outside of the browser, whose own sign-out would delete the drafts. The page
+// then asks for a reload, which leads through the sign-in.
 func (b *starterBrowser) wantEntriesAfterReload(entries string) {
 	b.t.Helper()
 	title := b.Text("h1")
-	b.Eval(`void fetch("/sign-out", { method: "POST", body: new URLSearchParams(), redirect: "manual" })`, nil)
+	elsewhere := b.site.Visitor()
+	b.Do(chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
+		found, err := cdp.Call(ctx, tab, network.GetCookies, network.GetCookiesParams{})
+		if err != nil {
+			return err
+		}
+		request, err := http.NewRequestWithContext(ctx, http.MethodPost, b.site.URL("/sign-out"), strings.NewReader("{}"))
+		if err != nil {
+			return err
+		}
+		request.Header.Set("Content-Type", "application/json")
+		for _, cookie := range found.Cookies {
+			request.AddCookie(&http.Cookie{Name: cookie.Name, Value: cookie.Value})
+		}
+		response, err := elsewhere.Client().Do(request)
+		if err != nil {
+			return err
+		}
+		return response.Body.Close()
+	}))
 	// The notice is empty for a moment whenever its text changes, so one script finds the button and presses it.
 	b.WaitFor(`(button => {
 		if (!button || !document.querySelector("[data-ls-status=denied]")) return false

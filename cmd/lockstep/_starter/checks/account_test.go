@@ -117,7 +117,7 @@ func TestSlowConnectionOfAnEndedSessionGetsNoUpdates(t *testing.T) {
 			s := openSite(t)
 			endSession := func(next http.Handler) http.Handler {
 				return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-					if err := s.db.exec(r.Context(), statement); err != nil {
+					if err := s.db.exec(context.WithoutCancel(r.Context()), statement); err != nil { // the page may close meanwhile
 						t.Error(err)
 					}
 					next.ServeHTTP(w, r)

@@ -164,7 +164,8 @@ func (a *App) eraseName(ctx context.Context, job *actors.JobType[ErasedUser], us
 				}
 			}
 			if isDeletedRowNamedAfter(d.JSON, user.UserID) {
-				if _, err := tx.ExecContext(ctx, `UPDATE deleted_rows SET title = $2 WHERE id = $1`, d.ID, DeletedUserName); err != nil {
+				const rename = `UPDATE deleted_rows SET title = $2 WHERE id = $1 -- all teams`
+				if _, err := tx.ExecContext(ctx, rename, d.ID, DeletedUserName); err != nil {
 					return fmt.Errorf("erase the title of a deleted row: %w", err)
 				}
 			}
