@@ -323,12 +323,12 @@ func TestDisablingTheOnlyOwnerOfATeamWarns(t *testing.T) {
 	s.Join("ben", "beta", "owner")
 	for _, c := range []struct{ line, teams string }{{"disable ada@example.com", "acme"}, {"disable ben@example.com", "beta"}, {"enable ben@example.com", ""}} {
 		out, code := runCommand(t, address, c.line)
-		var warned string
+		var warned []string
 		for line := range strings.Lines(out) {
 			if _, team, _ := strings.Cut(line, " team="); strings.Contains(line, "WARN all owners of a team are disabled") {
-				warned += strings.TrimSpace(team)
+				warned = append(warned, strings.TrimSpace(team))
 			}
 		}
-		sitetest.Want(t, c.line, fmt.Sprint(code, " ", warned), "0 "+c.teams)
+		sitetest.Want(t, c.line, fmt.Sprint(code, " ", strings.Join(warned, " ")), "0 "+c.teams)
 	}
 }
