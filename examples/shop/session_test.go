@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -20,7 +21,7 @@ func (g *guest) cookie() *http.Cookie {
 	if err != nil {
 		g.t.Fatal(err)
 	}
-	cookies := g.client.Jar.Cookies(home)
+	cookies := slices.DeleteFunc(g.client.Jar.Cookies(home), func(c *http.Cookie) bool { return c.Name == "lockstep_signed_out" })
 	if len(cookies) != 1 {
 		g.t.Fatalf("cookies = %v, want one", cookies)
 	}
