@@ -49,11 +49,10 @@ func (c *statementCounter) TraceQueryStart(ctx context.Context, _ *pgx.Conn, _ p
 
 func (*statementCounter) TraceQueryEnd(context.Context, *pgx.Conn, pgx.TraceQueryEndData) {}
 
+// Only the driver of PostgreSQL reports its statements.
 func TestDeletionAndUndoNeedNoStatementForEachRowOrLine(t *testing.T) {
-	withHelpdesk(t, func(t *testing.T, h *helpdesk) {
-		if !h.isPostgres {
-			t.Skip("only the driver of PostgreSQL reports its statements")
-		}
+	onPostgres(t, func(t *testing.T, d database) {
+		h := createHelpdesk(t, createShop(d))
 		ids := h.addTickets(25, 100)
 		wantFewStatements(h.database, h.tickets.For(h.requestBy("ada", "")), ids, 40)
 

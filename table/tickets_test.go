@@ -49,20 +49,22 @@ type helpdesk struct {
 }
 
 func withHelpdesk(t *testing.T, test func(*testing.T, *helpdesk), options ...func(*helpdesk, *program)) {
-	withShop(t, func(t *testing.T, s shop) {
-		h := &helpdesk{workshop: createWorkshop(s)}
-		schema, err := os.ReadFile("testdata/tickets.sql")
-		must(t, err)
-		s.exec(string(schema))
-		h.site = s.serve(t, func(p *program) {
-			h.define(p, nil)
-			h.defineTickets(p)
-			for _, change := range options {
-				change(h, p)
-			}
-		})
-		test(t, h)
+	withShop(t, func(t *testing.T, s shop) { test(t, createHelpdesk(t, s, options...)) })
+}
+
+func createHelpdesk(t *testing.T, s shop, options ...func(*helpdesk, *program)) *helpdesk {
+	h := &helpdesk{workshop: createWorkshop(s)}
+	schema, err := os.ReadFile("testdata/tickets.sql")
+	must(t, err)
+	s.exec(string(schema))
+	h.site = s.serve(t, func(p *program) {
+		h.define(p, nil)
+		h.defineTickets(p)
+		for _, change := range options {
+			change(h, p)
+		}
 	})
+	return h
 }
 
 func (h *helpdesk) defineTickets(p *program) {
