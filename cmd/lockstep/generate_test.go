@@ -119,14 +119,17 @@ func TestGeneratedCodePassesItsTests(t *testing.T) {
 	})
 }
 
-// This test is what lints the starter. A full run repeats it with other random resources.
+// This test is what lints the starter and the files of recipes. A full run repeats it with other random resources.
 func TestGeneratedCodePassesTheLinter(t *testing.T) {
 	if !full && os.Getenv("LOCKSTEP_TEST_LINT") != "1" {
 		t.Skip("runs in make lint")
 	}
 	t.Parallel()
 	s := generatedApplication.copy(t)
-	s.run("git init -q && git add . && go tool templ fmt . && git checkout -q features/notes internal/ui") // the generator writes neither
+	recipe := readFile(t, secondFactorPage)
+	s.run(getCommand.FindString(recipe) + " && " + copyCommand.FindString(recipe))
+	s.followPage(recipe)
+	s.run("make generate && git init -q && git add . && go tool templ fmt . && git checkout -q features/notes internal/ui") // the generator writes neither
 	s.run("make generate && gofmt -w . && git diff --exit-code")
 
 	s.moveToFixedFolder()

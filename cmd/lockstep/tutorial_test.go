@@ -29,7 +29,7 @@ import (
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	t.Parallel()
 	openID := readFile(t, "../../docs/recipes/openid-connect.md")
-	secondFactor := readFile(t, "../../docs/recipes/second-factor.md")
+	secondFactor := readFile(t, secondFactorPage)
 	getModules := getCommand.FindString(openID) + " && " + getCommand.FindString(secondFactor)
 	newShell(t).run("go mod init download && " + getModules) // the other shell finds only what the module cache has
 	s := newOfflineShell(t)
@@ -62,15 +62,15 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.followPage(tutorial)
 	s.followPage(recipe)
 	s.followPage(openID)
+	s.run(copyCommand.FindString(secondFactor))
 	s.followPage(secondFactor)
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
 	const testsOfPages = "../../internal/repotest/testdata/manual"
 	must(t, manualtest.Files{
-		"features/coupons/recipe_test.go":     readFile(t, testsOfPages, "recipes-admin-table_test.go.txt"),
-		"internal/site/oidc_test.go":          readFile(t, testsOfPages, "recipes-openid-connect_test.go.txt"),
-		"internal/site/second_factor_test.go": readFile(t, testsOfPages, "recipes-second-factor_test.go.txt"),
-		"internal/site/oidc_factor_test.go":   readFile(t, "testdata/second_factor_with_oidc_test.go.txt"),
-		"features/payments/payments_test.go":  readFile(t, testsOfPages, "reference-starter_test.go.txt"),
+		"features/coupons/recipe_test.go":    readFile(t, testsOfPages, "recipes-admin-table_test.go.txt"),
+		"internal/site/oidc_test.go":         readFile(t, testsOfPages, "recipes-openid-connect_test.go.txt"),
+		"internal/site/oidc_factor_test.go":  readFile(t, "testdata/second_factor_with_oidc_test.go.txt"),
+		"features/payments/payments_test.go": readFile(t, testsOfPages, "reference-starter_test.go.txt"),
 	}.Write(s.dir))
 	s.run("go mod tidy && make build && go test ./features/products ./features/coupons ./features/auction ./features/payments")
 	s.run("go test -run 'OIDC|SecondFactor|InABrowser' ./internal/site ./features/notes")
@@ -120,7 +120,12 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	})
 }
 
-var getCommand = regexp.MustCompile(`(?m)^go get .*`)
+const secondFactorPage = "../../docs/recipes/second-factor.md"
+
+var (
+	getCommand  = regexp.MustCompile(`(?m)^go get .*`)
+	copyCommand = regexp.MustCompile(`(?ms)^for file in .*?^done$`)
+)
 
 var generateCommand = regexp.MustCompile(`(?m)^go tool lockstep generate (?:.*\\\n)*.*`)
 

@@ -35,11 +35,12 @@ function targetOf(page, href) {
 }
 
 /**
- * Returns the address of a file that is outside of the manual or in its folder "code", or else nothing. A Go test checks that these files exist.
+ * Returns the address of a file that is outside of the manual, or in its folder "code" or that of a recipe, or else nothing. A Go test
+ * checks that these files exist.
  * @param {string} target
  */
 function inRepository(target) {
-	return /^(\.\.|code)(\/|$)/.test(target) ? source + path.posix.join("docs", target) : undefined;
+	return /^(\.\.|code|recipes\/_[\w-]+)(\/|$)/.test(target) ? source + path.posix.join("docs", target) : undefined;
 }
 
 /**
