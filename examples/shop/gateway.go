@@ -52,6 +52,9 @@ const (
 	PaymentsLost   PaymentMode = "lost"  // charges, and closes the connection without an answer the first time
 )
 
+// slowAnswer is the delay in PaymentsSlow. A test that must act during that delay raises it.
+var slowAnswer = 3 * time.Second
+
 // paymentModes lists the modes with their descriptions in the back office.
 var paymentModes = []struct {
 	Mode PaymentMode
@@ -80,7 +83,7 @@ func openGateway(ledger *Ledger, mode PaymentMode, log *slog.Logger) (*Gateway, 
 	if err != nil {
 		return nil, fmt.Errorf("open payment service: %w", err)
 	}
-	g := &Gateway{ledger: ledger, secret: rand.Text(), slow: 3 * time.Second, log: log, url: "http://" + listener.Addr().String()}
+	g := &Gateway{ledger: ledger, secret: rand.Text(), slow: slowAnswer, log: log, url: "http://" + listener.Addr().String()}
 	g.ctx, g.stop = context.WithCancel(context.Background())
 	g.SetMode(mode)
 	mux := http.NewServeMux()

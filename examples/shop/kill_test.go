@@ -151,7 +151,6 @@ func TestKillDuringAChargeChargesOnce(t *testing.T) {
 	ada := k.guest(t)
 	ada.add("hanging-planter", "1").until("/cart", "Reserved until")
 	page := ada.window(b)
-	k.open(page, "/cart") // a new window may need longer than the payment
 	ada.checkout()
 	order := ada.path
 	k.open(page, order)

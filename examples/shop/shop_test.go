@@ -24,7 +24,11 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	os.Exit(processtest.Main(main, func() int {
+	shop := func() {
+		slowAnswer = time.Hour // a shop in a process of its own is killed while it waits
+		main()
+	}
+	os.Exit(processtest.Main(shop, func() int {
 		return firefoxtest.Main(func() int { return chromiumtest.Main(m) })
 	}))
 }
