@@ -54,6 +54,17 @@ func TestMakeBuildWritesAStaticProgramForEachProcessor(t *testing.T) {
 	}
 }
 
+// Go leaves a symbolic link out of an embedded folder without a word, and the program would never apply that migration.
+func TestMigrationThatIsASymbolicLinkFailsTheBuild(t *testing.T) {
+	t.Parallel()
+	s := newApplication.copy(t)
+	s.run("echo '-- +goose Up' > shared.sql && ln -s ../shared.sql migrations/30000101000000_shared.sql")
+	out := s.run("! go build")
+	if !strings.Contains(out, "irregular file migrations/30000101000000_shared.sql") {
+		t.Errorf("go build does not name the migration:\n%s", out)
+	}
+}
+
 // The test runs the commands of the Dockerfile's first stage in a shell.
 func TestDockerfileBuildsAVendoredApplicationWithoutTheClone(t *testing.T) {
 	t.Parallel()
