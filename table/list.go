@@ -127,6 +127,9 @@ func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) ac
 // Export returns a handler that sends all pages of the list as a CSV file, with the name of the list. It asks the rule of [List.Readers]
 // about the filter of the request. The download begins when the file is complete. One of more than 1 MiB waits in [os.TempDir].
 //
+// The exports of one user run one after another. Those of all users get half of the processors, or two, and at most half of the
+// connections of Config.DB. A further export waits for its turn, so that pages need not.
+//
 // If Config.Imports has an import into the table, the file's last column marks the row of each line, so that the edited file updates them.
 //
 //go:noinline
