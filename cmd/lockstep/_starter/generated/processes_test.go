@@ -68,7 +68,12 @@ func startServer(t *testing.T, env ...string) *url.URL {
 		sitetest.Must(t, input.Close())
 		sitetest.Must(t, server.Wait())
 	})
-	return &url.URL{Scheme: "http", Host: listener.Addr().String()}
+	address := &url.URL{Scheme: "http", Host: listener.Addr().String()}
+	// The socket accepts connections at once. On a busy machine, the start can take longer than a visitor of webtest waits.
+	ready, err := http.Get(address.JoinPath("healthz").String())
+	sitetest.Must(t, err)
+	sitetest.Must(t, ready.Body.Close())
+	return address
 }
 
 // serveForTest serves the socket that startServer has passed. The process exits when its standard input ends, so it cannot outlast the test.
