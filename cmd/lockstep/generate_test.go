@@ -126,7 +126,7 @@ func TestGeneratedCodePassesTheLinter(t *testing.T) {
 	}
 	t.Parallel()
 	s := generatedApplication.copy(t)
-	recipe := readFile(t, secondFactorPage)
+	recipe, _, _ := strings.Cut(readFile(t, secondFactorPage), "### With OpenID Connect")
 	s.run(getCommand.FindString(recipe) + " && " + copyCommand.FindString(recipe))
 	s.followPage(recipe)
 	s.run("make generate && git init -q && git add . && go tool templ fmt . && git checkout -q features/notes internal/ui") // the generator writes neither
