@@ -28,7 +28,8 @@ func TestQ4_OneChangeCostsOneReadForEachParameterValue(t *testing.T) {
 			sent = append(sent, a.open(list("sent")))
 		}
 		detail := a.Visitor().Get(a.route(card(1)), webtest.LongPolling())
-		a.wantReads(151) // one for each GET, and none for a subscribe
+		pass(time.Second) // a page that is between two polls during the change needs a read of its own
+		a.wantReads(151)  // one for each GET, and none for a subscribe
 		db.exec("UPDATE orders SET status = 'sent' WHERE id = 1")
 		pass(5 * time.Second)
 		a.wantReads(4)
