@@ -97,7 +97,7 @@ func TestContentsListEachPage(t *testing.T) {
 }
 
 // manualWords is the size of the manual after its last cut. Lower it after the next one.
-const manualWords = 179_000
+const manualWords = 177_000
 
 func TestManualHasNotGrownByATenth(t *testing.T) {
 	t.Chdir(mainFolder)
