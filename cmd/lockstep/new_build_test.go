@@ -58,9 +58,9 @@ func TestMakeBuildWritesAStaticProgramForEachProcessor(t *testing.T) {
 func TestMigrationThatIsASymbolicLinkFailsTheBuild(t *testing.T) {
 	t.Parallel()
 	s := newApplication.copy(t)
-	s.run("echo '-- +goose Up' > shared.sql && ln -s ../shared.sql migrations/30000101000000_shared.sql")
+	s.run("echo '-- +goose Up' > linked.sql && ln -s ../linked.sql migrations/30000101000000_linked.sql")
 	out := s.run("! go build")
-	if !strings.Contains(out, "irregular file migrations/30000101000000_shared.sql") {
+	if !strings.Contains(out, "irregular file migrations/30000101000000_linked.sql") {
 		t.Errorf("go build does not name the migration:\n%s", out)
 	}
 }
