@@ -47,10 +47,10 @@ type AnyChoices interface {
 
 // untypedChoices are Choices without their type parameter.
 type untypedChoices struct {
-	query    *livequery.Query[lookup, []views.Choice]
-	source   *rows.Source
-	reads    reads
-	audience audience
+	query   *livequery.Query[lookup, []views.Choice]
+	source  *rows.Source
+	reads   reads
+	viewers viewerFinder
 }
 
 // NewChoices defines a live query with a name, for labels of the type L. It shows, orders and searches them as a list does. The scope is
@@ -88,7 +88,7 @@ func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *
 		return source.Offer(ctx, tx, rows.Lookup(l))
 	})
 	follow(query, tables, scope)
-	return &untypedChoices{query, source, tables, audience{scope: scope, tables: tables.tables()}}
+	return &untypedChoices{query, source, tables, viewerFinder{scope: scope, tables: tables.tables()}}
 }
 
 func (s Source) check(scope untypedScope) error {
@@ -112,7 +112,7 @@ func (c *Choices[S]) untyped() *untypedChoices { return c.choices }
 
 // Readers returns the rule for who may see the choices of a scope. It is like [List.Readers].
 func (c *Choices[S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(c.Query, &c.choices.audience, ruleWithoutType(may))
+	return readers(c.Query, &c.choices.viewers, ruleWithoutType(may))
 }
 
 // Check returns a message for a field whose id is neither empty nor among the choices that the context's user sees in a scope. Insert and
@@ -122,11 +122,11 @@ func (c *Choices[S]) Check(ctx context.Context, tx *sql.Tx, scope S, field, id s
 }
 
 func (c *untypedChoices) check(ctx context.Context, tx *sql.Tx, scope, field, id string) error {
-	viewer, err := c.audience.whole(ctx, scope)
+	viewer, err := c.viewers.whole(ctx, scope)
 	if err != nil {
 		return err
 	}
-	return c.source.Check(ctx, tx, c.source.Rules.SightOf(viewer), scope, field, id)
+	return c.source.Check(ctx, tx, c.source.Rules.RestrictionsOf(viewer), scope, field, id)
 }
 
 // In returns what a combobox or a picker offers in a scope. It reads with the rights of the viewer, so a component that has it must

@@ -83,5 +83,5 @@ func (d *Deleted[S]) Definition() *actors.Definition { return d.Actor().Definiti
 
 // Readers returns the rule for who may see the deleted rows of a scope. It is like [List.Readers].
 func (d *Deleted[S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(d, &d.table.audience, ruleWithoutType(may))
+	return readers(d, &d.table.viewers, ruleWithoutType(may))
 }

@@ -28,7 +28,7 @@ func (t *untypedTable) defineFilterChoices(name string) *untypedChoices {
 		return t.seenBy(l.Scope, l.viewer()).OfferToFilter(ctx, tx, rows.Lookup(l))
 	})
 	follow(query, t.allReads, t.scope)
-	return &untypedChoices{query: query, audience: t.audience}
+	return &untypedChoices{query: query, viewers: t.viewers}
 }
 
 // Definition implements actors.AnyType.
@@ -36,7 +36,7 @@ func (c *FilterChoices[S]) Definition() *actors.Definition { return c.choices.qu
 
 // Readers returns the rule for who may see the filters of a scope. It is like [List.Readers].
 func (c *FilterChoices[S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(c, &c.choices.audience, ruleWithoutType(may))
+	return readers(c, &c.choices.viewers, ruleWithoutType(may))
 }
 
 // In returns the values for the filter of the field with a name in JSON. Its first choices begin with "me" and "none" if these apply, which

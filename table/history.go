@@ -120,5 +120,5 @@ func (h *History[S]) Definition() *actors.Definition { return h.Actor().Definiti
 
 // Readers returns the rule for who may see the histories in a scope. It is like [List.Readers].
 func (h *History[S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(h, &h.table.audience, ruleWithoutType(may))
+	return readers(h, &h.table.viewers, ruleWithoutType(may))
 }

@@ -121,7 +121,7 @@ func (l *List[F, T, S]) Every(d time.Duration) *List[F, T, S] {
 // Readers returns the rule for who may see the list of a scope, and export it. For rows that belong to a user, the function must
 // compare the scope with the user of the context. The rule also denies a state whose Viewer is not that user as they are now.
 func (l *List[F, T, S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(l, &l.table.audience, ruleWithoutType(may))
+	return readers(l, &l.table.viewers, ruleWithoutType(may))
 }
 
 // Export returns a handler that sends all pages of the list as a CSV file, with the name of the list. It asks the rule of [List.Readers]

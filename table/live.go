@@ -78,7 +78,7 @@ func ruleWithoutType[S ~string](may func(context.Context, S) error) scopeRule {
 }
 
 // readers returns the rule of a live query whose parameters are scoped.
-func readers(query actors.AnyType, who *audience, may scopeRule) actors.Rule {
+func readers(query actors.AnyType, who *viewerFinder, may scopeRule) actors.Rule {
 	var decide rule.Func
 	if may != nil {
 		decide = rule.ByInput(func(ctx context.Context, _ string, p scoped) error { return who.admit(ctx, p, may) })

@@ -48,7 +48,7 @@ type (
 )
 
 func (o offer) read(ctx context.Context, l lookup) ([]views.Choice, error) {
-	ctx, viewer, err := o.choices.audience.least(ctx, o.scope)
+	ctx, viewer, err := o.choices.viewers.least(ctx, o.scope)
 	if err != nil {
 		return nil, err
 	}

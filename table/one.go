@@ -64,7 +64,7 @@ func (o *One[T, S]) Every(d time.Duration) *One[T, S] {
 
 // Readers returns the rule for who may see the rows of a scope, and download their files. It is like [List.Readers].
 func (o *One[T, S]) Readers(may func(ctx context.Context, scope S) error) actors.Rule {
-	return readers(o, &o.table.audience, ruleWithoutType(may))
+	return readers(o, &o.table.viewers, ruleWithoutType(may))
 }
 
 // File returns the file in the field with a name in JSON, for web.Live.File. It asks the rule of [One.Readers]. If there is no such row,

@@ -101,15 +101,15 @@ type Viewer struct {
 	User    string `json:"user,omitzero"`
 }
 
-// audience finds the viewers of a table, or of the choices of a reference.
-type audience struct {
+// viewerFinder finds the viewers of a table, or of the choices of a reference.
+type viewerFinder struct {
 	scope    untypedScope
 	tables   []string // all that its statements read
 	restores string   // the table, if it has a history; a narrowed viewer has only their own deletions then
 }
 
 // whole returns the user of a context with their role. After an error it returns a user without a role.
-func (a *audience) whole(ctx context.Context, scope string) (viewer visibility.Viewer, err error) {
+func (a *viewerFinder) whole(ctx context.Context, scope string) (viewer visibility.Viewer, err error) {
 	if viewer.User = a.scope.users.idIn(ctx); a.scope.roles == nil {
 		return viewer, nil
 	}
@@ -120,7 +120,7 @@ func (a *audience) whole(ctx context.Context, scope string) (viewer visibility.V
 }
 
 // least returns the viewer for a live query, and a context in which the query's rule knows the role.
-func (a *audience) least(ctx context.Context, scope string) (context.Context, Viewer, error) {
+func (a *viewerFinder) least(ctx context.Context, scope string) (context.Context, Viewer, error) {
 	rules := a.scope.rules()
 	if !rules.Concern(a.tables) {
 		return ctx, Viewer{}, nil
@@ -129,15 +129,15 @@ func (a *audience) least(ctx context.Context, scope string) (context.Context, Vi
 	if known := (knownRole{whole.Role, whole.User, a.scope.users}); err == nil {
 		ctx = context.WithValue(ctx, knownRoleKey{a.scope.roles, scope}, known)
 	}
-	sight := rules.SightOf(whole)
-	if sight.Narrows(a.restores) {
+	restrictions := rules.RestrictionsOf(whole)
+	if restrictions.Narrows(a.restores) {
 		return ctx, Viewer(whole), err
 	}
-	return ctx, Viewer(sight.Within(a.tables)), err
+	return ctx, Viewer(restrictions.Within(a.tables)), err
 }
 
 // admit asks the rule of a live query. It also denies a result that is not what the user sees now, as after a change of their role.
-func (a *audience) admit(ctx context.Context, p scoped, may scopeRule) error {
+func (a *viewerFinder) admit(ctx context.Context, p scoped, may scopeRule) error {
 	ctx, viewer, err := a.least(ctx, p.scopeID())
 	if err != nil {
 		return err
@@ -153,6 +153,6 @@ func (a *audience) admit(ctx context.Context, p scoped, may scopeRule) error {
 //go:noinline
 func (t *untypedTable) viewOf(r *http.Request) (string, Viewer) {
 	scope := t.scopeOf(r)
-	_, viewer, _ := t.audience.least(r.Context(), scope) // the viewer has no role then, and the rule of the live query reports the error
+	_, viewer, _ := t.viewers.least(r.Context(), scope) // the viewer has no role then, and the rule of the live query reports the error
 	return scope, viewer
 }

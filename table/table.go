@@ -22,7 +22,7 @@ type untypedTable struct {
 	*rows.Table
 	scope                         untypedScope
 	listReads, rowReads, allReads reads
-	audience                      audience
+	viewers                       viewerFinder
 }
 
 // untypedScope is a Scope without its type parameter.
@@ -61,7 +61,7 @@ func newTable(row reflect.Type, scope untypedScope, def Def) *untypedTable {
 	if err != nil {
 		panic(fmt.Sprintf("table %s: %v", def.Name, err))
 	}
-	who := audience{scope: scope, tables: def.allReads(row, scope.column).tables()}
+	who := viewerFinder{scope: scope, tables: def.allReads(row, scope.column).tables()}
 	if def.History {
 		who.restores = def.Name
 	}
@@ -78,7 +78,7 @@ func (t *untypedTable) scopeOf(r *http.Request) string {
 
 //go:noinline
 func (t *untypedTable) ofUser(ctx context.Context, scope string) *rows.Rows {
-	viewer, err := t.audience.whole(ctx, scope)
+	viewer, err := t.viewers.whole(ctx, scope)
 	return t.In(scope).SeenBy(viewer, err)
 }
 

@@ -47,7 +47,7 @@ func (r *Rows) VisibleAmong(ctx context.Context, db statement.Querier, ids []str
 // EachWritten calls visit for each row. It reads only the written columns, and the tags that the user sees.
 func (r *Rows) EachWritten(ctx context.Context, db statement.Querier, visit func(id string, row any)) error {
 	columns := append(slices.Clip(r.written), r.id)
-	hiding := slices.DeleteFunc(slices.Clone(r.tags), func(f *tagsField) bool { return !r.sight.Narrows(f.source.Table) })
+	hiding := slices.DeleteFunc(slices.Clone(r.tags), func(f *tagsField) bool { return !r.restrictions.Narrows(f.source.Table) })
 	for _, f := range hiding {
 		columns = append(columns, f.labels)
 	}

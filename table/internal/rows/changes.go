@@ -161,8 +161,8 @@ func (r *Rows) mayMissRowsOf(table string) bool {
 	if len(r.def.Users.Tables.named(table)) == 0 {
 		table = ""
 	}
-	if r.sight == nil && r.user == "" { // the viewer of a live query has no role if that is irrelevant for the tables of the Def
+	if r.restrictions == nil && r.user == "" { // the viewer of a live query has no role if that is irrelevant for the tables of the Def
 		return r.def.Rules.HideMoreOf(table, r.def.Name)
 	}
-	return r.sight != nil && (table == "" || r.sight.Narrows(table))
+	return r.restrictions != nil && (table == "" || r.restrictions.Narrows(table))
 }

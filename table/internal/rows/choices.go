@@ -79,7 +79,7 @@ func (c Choice) FullLabel() string {
 
 // Offer answers a combobox.
 func (s *Source) Offer(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
-	found, err := s.find(ctx, tx, s.Rules.SightOf(lookup.Viewer), lookup)
+	found, err := s.find(ctx, tx, s.Rules.RestrictionsOf(lookup.Viewer), lookup)
 	return offered(found), err
 }
 
@@ -91,12 +91,12 @@ func offered(found []Choice) (choices []views.Choice) {
 }
 
 // Check refuses a field whose id is neither empty nor among the visible choices of a scope.
-func (s *Source) Check(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, scope, field, id string) error {
+func (s *Source) Check(ctx context.Context, tx *sql.Tx, restrictions *visibility.Restrictions, scope, field, id string) error {
 	if id == "" {
 		return nil
 	}
 	lookup := lookupOf(scope, id)
-	found, err := s.findAmong(ctx, tx, sight, s.enabled(s.query(lookup)), lookup)
+	found, err := s.findAmong(ctx, tx, restrictions, s.enabled(s.query(lookup)), lookup)
 	if err == nil && len(found) == 0 {
 		return errNoChoice(s.Locale, field)
 	}
@@ -104,12 +104,12 @@ func (s *Source) Check(ctx context.Context, tx *sql.Tx, sight *visibility.Sight,
 }
 
 // checkAll is Check for different ids, none of which is empty.
-func (s *Source) checkAll(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, scope, field string, ids []string) error {
+func (s *Source) checkAll(ctx context.Context, tx *sql.Tx, restrictions *visibility.Restrictions, scope, field string, ids []string) error {
 	if len(ids) == 0 {
 		return nil
 	}
 	q := s.enabled(s.inScope(scope))
-	q.Select, q.Order, q.Lens = "count(*)", "", sight
+	q.Select, q.Order, q.Restrictions = "count(*)", "", restrictions
 	q.WhereKey(s.Key, ids...)
 	count, err := statement.Value[int](ctx, tx, q)
 	if err == nil && (count != len(ids) || s.NeedsScope && scope == "") {
@@ -123,12 +123,12 @@ func errNoChoice(l *locale.Locale, field string) error {
 }
 
 // find has a disabled row only if the lookup asks for its id.
-func (s *Source) find(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, lookup Lookup) ([]Choice, error) {
+func (s *Source) find(ctx context.Context, tx *sql.Tx, restrictions *visibility.Restrictions, lookup Lookup) ([]Choice, error) {
 	q := s.query(lookup)
 	if lookup.IDs == nil {
 		q = s.enabled(q)
 	}
-	return s.findAmong(ctx, tx, sight, q, lookup)
+	return s.findAmong(ctx, tx, restrictions, q, lookup)
 }
 
 // enabled keeps the rows that can be a new value.
@@ -140,8 +140,8 @@ func (s *Source) enabled(q statement.Query) statement.Query {
 }
 
 // findAmong is find for a result of query, which can have further conditions.
-func (s *Source) findAmong(ctx context.Context, tx *sql.Tx, sight *visibility.Sight, q statement.Query, lookup Lookup) (found []Choice, err error) {
-	q.Lens = sight
+func (s *Source) findAmong(ctx context.Context, tx *sql.Tx, restrictions *visibility.Restrictions, q statement.Query, lookup Lookup) (found []Choice, err error) {
+	q.Restrictions = restrictions
 	switch {
 	case s.NeedsScope && lookup.Scope == "":
 	case lookup.Text == "":
@@ -303,5 +303,5 @@ func (r *Rows) ChoicesOf(ctx context.Context, tx *sql.Tx, field, id string) ([]C
 	if id != "" {
 		lookup = lookupOf(r.scope, id)
 	}
-	return r.def.References[field].find(ctx, tx, r.sight, lookup)
+	return r.def.References[field].find(ctx, tx, r.restrictions, lookup)
 }

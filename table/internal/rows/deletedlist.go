@@ -79,7 +79,7 @@ func (r *Rows) describeDeleted(ctx context.Context, reader *reader, rows []delet
 // deletedPage lets the database find the page, unless that needs the content of the rows.
 func (r *Rows) deletedPage(ctx context.Context, reader *reader, state State) ([]deletedRow, Position, error) {
 	q, wanted := r.restorable(), r.wantedReferences(state)
-	if len(wanted) == 0 && search.IsEmpty(state.Search) && !r.sight.Narrows(r.def.Name) {
+	if len(wanted) == 0 && search.IsEmpty(state.Search) && !r.restrictions.Narrows(r.def.Name) {
 		var entries []deletedEntry
 		at, err := q.Page(ctx, reader.tx, state.Page, &entries)
 		if err != nil {

@@ -176,7 +176,7 @@ func (r *Rows) OfferToFilter(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]
 		source, q = source.withFormerMembers(lookup)
 	}
 	r.whereUsed(&q, c, source)
-	found, err := source.findAmong(ctx, tx, r.sight, q, lookup)
+	found, err := source.findAmong(ctx, tx, r.restrictions, q, lookup)
 	if lookup.Text != "" {
 		return offered(found), err
 	}
@@ -197,7 +197,7 @@ func (s *Source) withFormerMembers(lookup Lookup) (*Source, statement.Query) {
 func (r *Rows) whereUsed(q *statement.Query, c Column, source *Source) {
 	const alias = "listed"
 	from, cell, inScope := "FROM "+statement.Quote(r.def.Name)+" AS "+alias, c.SQL(alias), "TRUE"
-	isNarrowed := r.sight.Narrows(r.def.Name)
+	isNarrowed := r.restrictions.Narrows(r.def.Name)
 	if f := c.tags; f != nil && isNarrowed { // with CROSS, SQLite begins at the viewer's rows
 		from += " CROSS JOIN " + statement.Quote(f.Name) + " AS link"
 		cell, inScope = f.tagColumn(), f.rowColumn()+" = "+r.id.SQL(alias)

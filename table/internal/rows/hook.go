@@ -60,9 +60,9 @@ func (w *write) meetsAbsentRow(ctx context.Context) bool {
 // forMessages returns the rows that a message may name. A write reaches all rows, but its errors go to the user who has begun it.
 func (r *Rows) forMessages(ctx context.Context) *Rows {
 	named := *r
-	named.sight = cmp.Or(r.sight, r.ofUser)
+	named.restrictions = cmp.Or(r.restrictions, r.ofUser)
 	if outer := outerWrites(ctx); len(outer) > 0 {
-		named.sight = cmp.Or(named.sight, outer[0].all.ofUser)
+		named.restrictions = cmp.Or(named.restrictions, outer[0].all.ofUser)
 	}
 	return &named
 }

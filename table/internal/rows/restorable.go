@@ -14,7 +14,7 @@ import (
 // they have deleted themselves, so that visibleOnes has few to check.
 func (r *Rows) restorable() *Query {
 	q := r.deleted.In(r.scope).Select().Where("d.table_name = ? AND d.created > ?", []any{r.def.Name, time.Now().Add(-keepDeleted).UnixMicro()})
-	if r.sight.Narrows(r.def.Name) {
+	if r.restrictions.Narrows(r.def.Name) {
 		q = q.Where("d.user_id = ?", []any{r.user})
 	}
 	q.sql.Order = r.deleted.orderBy("")
@@ -61,10 +61,10 @@ func (r *Rows) visibleOnes(ctx context.Context, tx *sql.Tx, q *Query) ([]deleted
 // keepVisible asks the table's condition about each deleted row, as if it were back with all that was deleted with it. It asks about many
 // rows at once if the condition reads no table of those.
 func (r *Rows) keepVisible(ctx context.Context, from *catalog, rows []deletedRow) ([]deletedRow, error) {
-	if !r.sight.Narrows(r.def.Name) {
+	if !r.restrictions.Narrows(r.def.Name) {
 		return rows, nil
 	}
-	_, condition := r.sight.Condition(new(statement.Query), r.def.Name)
+	_, condition := r.restrictions.Condition(new(statement.Query), r.def.Name)
 	isVisible := map[string]bool{}
 	var plain []keptRow
 	for _, row := range rows {
@@ -107,21 +107,21 @@ func (r *Rows) backWith(ctx context.Context, tx *sql.Tx, kept keptRow) (map[stri
 // markVisible adds the ids of those deleted rows to a set that meet the table's condition while some rows are back in their tables.
 func (r *Rows) markVisible(ctx context.Context, from *catalog, isVisible map[string]bool, back map[string][]keptRow, rows ...keptRow) error {
 	var q statement.Query
-	var standIns []statement.StandIn
-	alias, condition := r.sight.Condition(&q, r.def.Name)
+	var replacements []statement.Replacement
+	alias, condition := r.restrictions.Condition(&q, r.def.Name)
 	for _, table := range slices.Sorted(maps.Keys(back)) {
 		all, err := from.standIn(ctx, &q, table, "TRUE", back[table]...)
 		if err != nil {
 			return err
 		}
-		standIns = append(standIns, statement.StandIn{Table: table, Select: all})
+		replacements = append(replacements, statement.Replacement{Table: table, Select: all})
 	}
 	asked, err := from.standIn(ctx, &q, r.def.Name, "FALSE", rows...)
 	if err != nil {
 		return err
 	}
 	find := "SELECT " + alias + ".id FROM (" + asked + ") AS " + alias + " WHERE " + condition
-	return statement.Each(ctx, from.tx, statement.WithStandIns(find, standIns), q.Args, func(result *sql.Rows) error {
+	return statement.Each(ctx, from.tx, statement.WithReplacements(find, replacements), q.Args, func(result *sql.Rows) error {
 		var id string
 		err := result.Scan(&id)
 		isVisible[id] = true

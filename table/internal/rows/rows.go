@@ -19,11 +19,11 @@ var textDeleted = texts.New("This record was deleted.")
 // Rows are the rows of a table in one scope. All their statements begin with the conditions of selection.
 type Rows struct {
 	*Table
-	scope  string
-	user   string            // for whom the rows were narrowed, or ""
-	sight  *visibility.Sight // narrows each SELECT, and no other statement
-	ofUser *visibility.Sight // the sight that Unnarrowed has removed
-	fault  error             // of finding the user's role; each statement returns it
+	scope        string
+	user         string                   // for whom the rows were narrowed, or ""
+	restrictions *visibility.Restrictions // narrows each SELECT, and no other statement
+	ofUser       *visibility.Restrictions // the restrictions that Unnarrowed has removed
+	fault        error                    // of finding the user's role; each statement returns it
 
 	keeps   *catalog           // is nil unless rows are deleted so that they can be restored
 	checked map[reference]bool // the references that one write has found right, or nil
@@ -43,7 +43,7 @@ func (t *Table) In(scope string) *Rows {
 //
 //go:noinline
 func (r *Rows) SeenBy(viewer visibility.Viewer, fault error) *Rows {
-	return &Rows{Table: r.Table, scope: r.scope, user: viewer.User, sight: r.def.Rules.SightOf(viewer), fault: fault}
+	return &Rows{Table: r.Table, scope: r.scope, user: viewer.User, restrictions: r.def.Rules.RestrictionsOf(viewer), fault: fault}
 }
 
 // NeedingScope makes all methods of new rows fail if these lack their scope. It is for a method to which code passes the scope itself, and
@@ -61,7 +61,7 @@ func (r *Rows) NeedingScope(method string) *Rows {
 // Unnarrowed returns all rows of the scope, for the same user.
 func (r *Rows) Unnarrowed() *Rows {
 	all := *r
-	all.sight, all.ofUser = nil, cmp.Or(r.sight, r.ofUser)
+	all.restrictions, all.ofUser = nil, cmp.Or(r.restrictions, r.ofUser)
 	return &all
 }
 
@@ -81,7 +81,7 @@ func (r *Rows) lacksScope() bool {
 // selection selects all columns of these rows.
 func (r *Rows) selection() statement.Query {
 	from := r.aliased() + " " + r.def.Joins + "\n" // a comment after the last join must not swallow the conditions
-	q := statement.Query{Select: r.selected, From: from, ID: r.id.SQL(r.def.Alias), Faults: []error{r.fault}, Lens: r.sight}
+	q := statement.Query{Select: r.selected, From: from, ID: r.id.SQL(r.def.Alias), Faults: []error{r.fault}, Restrictions: r.restrictions}
 	if r.lacksScope() {
 		q.Where("FALSE")
 	} else if r.scopeColumn != "" {

@@ -127,7 +127,7 @@ func (rd *reader) text(ctx context.Context, r *Rows, c Column, value shown) stri
 			labels = append(labels, rd.text(ctx, r, c, tag))
 		}
 		return csvfile.JoinList(labels)
-	case value.ID == "" || r.sight == nil || source != nil && !r.sight.Affects(source.sql()+" "+r.sqlBehind(r.LabelColumn(c))):
+	case value.ID == "" || r.restrictions == nil || source != nil && !r.restrictions.Affects(source.sql()+" "+r.sqlBehind(r.LabelColumn(c))):
 		return value.Text
 	case source == nil: // the field is no longer a reference
 		return r.locale.Say(TextHidden)
@@ -143,7 +143,7 @@ func (rd *reader) choice(ctx context.Context, r *Rows, source *Source, id string
 	key := reference{source, id}
 	if _, isKnown := rd.choices[key]; !isKnown && rd.err == nil && (r.scope != "" || !source.NeedsScope) {
 		q := source.query(lookupOf(r.scope, id))
-		q.Lens = r.sight
+		q.Restrictions = r.restrictions
 		rd.choices[key], rd.err = source.read(ctx, rd.tx, q, 1)
 	}
 	if len(rd.choices[key]) == 0 {
@@ -157,7 +157,7 @@ func (rd *reader) title(ctx context.Context, r *Rows, title shown) string {
 	if c, ok := r.titleReference(); ok {
 		return rd.text(ctx, r, c, title)
 	}
-	if r.sight.Affects(r.sqlBehind(r.title)) {
+	if r.restrictions.Affects(r.sqlBehind(r.title)) {
 		return r.locale.Say(TextHidden)
 	}
 	return title.Text

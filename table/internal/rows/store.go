@@ -118,7 +118,7 @@ func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns
 		if to.source == nil || c.HasTagIDs() || r.checked[to] {
 			continue
 		}
-		if err := to.source.Check(ctx, tx, r.sight, r.scope, c.Name, to.id); err != nil {
+		if err := to.source.Check(ctx, tx, r.restrictions, r.scope, c.Name, to.id); err != nil {
 			return err
 		}
 		r.checked[to] = true
@@ -132,7 +132,7 @@ func (r *Rows) checkUnchecked(ctx context.Context, tx *sql.Tx, c Column, ids []s
 	unchecked := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id string) bool {
 		return id == "" || checked[reference{source, id}]
 	})
-	if err := source.checkAll(ctx, tx, r.sight, r.scope, c.Name, unchecked); err != nil {
+	if err := source.checkAll(ctx, tx, r.restrictions, r.scope, c.Name, unchecked); err != nil {
 		return err
 	}
 	for _, id := range ids {

@@ -139,7 +139,7 @@ func (r *Rows) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments st
 // lockVisible locks rows, and returns the ids of those that the viewer sees, each once and from the oldest. It leaves both to the
 // statement that writes if that needs no more.
 func (r *Rows) lockVisible(ctx context.Context, tx *sql.Tx, ids []string) ([]string, error) {
-	if err := r.checkWritable(); err != nil || !r.isObserved() && r.keeps == nil && !r.sight.Narrows(r.def.Name) {
+	if err := r.checkWritable(); err != nil || !r.isObserved() && r.keeps == nil && !r.restrictions.Narrows(r.def.Name) {
 		return ids, err
 	}
 	if err := r.lock(ctx, tx, ids); err != nil {

@@ -17,13 +17,13 @@ import (
 
 // Query is a SELECT to which methods add conditions. Changing a copy does not change the original.
 type Query struct {
-	Select string // the columns
-	From   string // the table and its joins; the databases skip a LEFT JOIN by a key if nothing uses its columns, as in a count
-	Order  string // the whole clause with a space before it, or ""
-	ID     string // the SQL of a row's id
-	Args   []any
-	Faults []error // such as the results of CheckMarks; running the query returns them
-	Lens   Lens    // may be nil
+	Select       string // the columns
+	From         string // the table and its joins; the databases skip a LEFT JOIN by a key if nothing uses its columns, as in a count
+	Order        string // the whole clause with a space before it, or ""
+	ID           string // the SQL of a row's id
+	Args         []any
+	Faults       []error      // such as the results of CheckMarks; running the query returns them
+	Restrictions Restrictions // may be nil
 
 	conditions []string
 }

@@ -27,8 +27,8 @@ func (q Query) Each(ctx context.Context, db Querier, limit string, scan func(*sq
 		return err
 	}
 	statement := "SELECT " + q.Select + " FROM " + q.From + " WHERE " + q.Condition() + q.Order + limit
-	if q.Lens != nil {
-		statement = WithStandIns(statement, q.Lens.StandIns(&q, statement))
+	if q.Restrictions != nil {
+		statement = WithReplacements(statement, q.Restrictions.Replacements(&q, statement))
 	}
 	return Each(ctx, db, statement, q.Args, scan)
 }

@@ -1,6 +1,6 @@
 // Package visibility decides which rows a viewer sees.
 //
-// The [Rules] of a scope have one [Rule] for each table. A [Sight] applies them to any SELECT: it replaces each table that the statement
+// The [Rules] of a scope have one [Rule] for each table. The [Restrictions] of a viewer apply them to any SELECT: they replace each table that it
 // names with the rows of it that the viewer sees. So a join, a subquery, a search and an order need no condition of their own.
 package visibility
 

@@ -7,8 +7,8 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
 
-// Sight is what one viewer sees. A nil Sight sees all rows.
-type Sight struct {
+// Restrictions narrow the tables of a scope to the rows that one viewer sees. nil narrows none.
+type Restrictions struct {
 	viewer   Viewer
 	narrowed map[string]narrowedTable
 }
@@ -18,8 +18,8 @@ type narrowedTable struct {
 	alias, condition string
 }
 
-// SightOf returns nil if no rule narrows the viewer.
-func (s *Rules) SightOf(viewer Viewer) *Sight {
+// RestrictionsOf returns nil if no rule narrows the viewer.
+func (s *Rules) RestrictionsOf(viewer Viewer) *Restrictions {
 	if s == nil || viewer.SeesAll {
 		return nil
 	}
@@ -34,11 +34,11 @@ func (s *Rules) SightOf(viewer Viewer) *Sight {
 	if len(narrowed) == 0 {
 		return nil
 	}
-	return &Sight{viewer, narrowed}
+	return &Restrictions{viewer, narrowed}
 }
 
 // Within returns only as much of the viewer as the rows of some tables depend on. Users for whom that is equal can share a read.
-func (s *Sight) Within(tables []string) Viewer {
+func (s *Restrictions) Within(tables []string) Viewer {
 	least := Viewer{SeesAll: true}
 	for _, table := range tables {
 		if !s.Narrows(table) {
@@ -53,33 +53,33 @@ func (s *Sight) Within(tables []string) Viewer {
 }
 
 // Narrows reports whether the viewer may be unable to see a row of a table.
-func (s *Sight) Narrows(table string) bool {
+func (s *Restrictions) Narrows(table string) bool {
 	return s != nil && s.narrowed[table].condition != ""
 }
 
-// Affects reports whether some SQL names a table that the sight narrows.
-func (s *Sight) Affects(sql string) bool {
+// Affects reports whether some SQL names a table that the restrictions narrow.
+func (s *Restrictions) Affects(sql string) bool {
 	return len(s.tablesIn(sql)) > 0
 }
 
-func (s *Sight) tablesIn(sql string) []string {
+func (s *Restrictions) tablesIn(sql string) []string {
 	if s == nil {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.narrowed)), func(table string) bool { return !statement.Mentions(sql, table) })
 }
 
-// Condition returns the SQL for the visible rows of a table that the sight narrows, and the alias that it needs. It adds its values to q.
-func (s *Sight) Condition(q *statement.Query, table string) (alias, condition string) {
+// Condition returns the SQL for the visible rows of a table that the restrictions narrow, and the alias that it needs. It adds its values to q.
+func (s *Restrictions) Condition(q *statement.Query, table string) (alias, condition string) {
 	t := s.narrowed[table]
 	return t.alias, q.Bind(t.condition, slices.Repeat([]any{s.viewer.User}, statement.CountMarks(t.condition))...)
 }
 
-// StandIns implements statement.Lens.
-func (s *Sight) StandIns(q *statement.Query, sql string) (standIns []statement.StandIn) {
+// Replacements implements statement.Restrictions.
+func (s *Restrictions) Replacements(q *statement.Query, sql string) (replacements []statement.Replacement) {
 	for _, table := range s.tablesIn(sql) {
 		alias, condition := s.Condition(q, table)
-		standIns = append(standIns, statement.StandIn{Table: table, Select: "SELECT * FROM " + statement.Quote(table) + " AS " + alias + " WHERE " + condition})
+		replacements = append(replacements, statement.Replacement{Table: table, Select: "SELECT * FROM " + statement.Quote(table) + " AS " + alias + " WHERE " + condition})
 	}
-	return standIns
+	return replacements
 }
