@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -32,7 +33,17 @@ type Source struct {
 	// For an [Existing] table, set both of these.
 	KeyColumn string
 	Key       KeyType
+
+	// These are only for a Source in the References of a Def.
+	Follows bool // adds the reference to Def.Follows
+	// NarrowedBy is the name in JSON of another reference of the same struct, such as customer_id for the site of an invoice. If that has
+	// an id, the choices are the rows that have the same id in NarrowedColumn, which is NarrowedBy by default. Insert and Update check this
+	// if either reference changes, and an import looks for a label among those rows. See [Choices.Narrowed] too.
+	NarrowedBy, NarrowedColumn string
 }
+
+// untyped implements AnyChoices. Def.replaceSources has replaced each Source before anything calls it.
+func (Source) untyped() *untypedChoices { return nil }
 
 // Choices is the live query behind the combobox of a reference, or the picker of tags.
 type Choices[S ~string] struct {
@@ -40,14 +51,14 @@ type Choices[S ~string] struct {
 	choices *untypedChoices
 }
 
-// AnyChoices are the [Choices] of any scope.
+// AnyChoices are a [Source], or the [Choices] of any scope.
 type AnyChoices interface {
 	untyped() *untypedChoices
 }
 
 // untypedChoices are Choices without their type parameter.
 type untypedChoices struct {
-	query   *livequery.Query[lookup, []views.Choice]
+	query   *livequery.Query[lookup, []views.Choice] // is nil for a Source
 	source  *rows.Source
 	reads   reads
 	viewers viewerFinder
@@ -63,8 +74,37 @@ func NewChoices[L any, S ~string](name string, scope Scope[S], source Source) *C
 }
 
 func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *untypedChoices {
-	if err := s.check(scope); err != nil {
+	choices, err := s.choices(label, scope)
+	if s.Follows || s.NarrowedBy != "" {
+		err = errors.New("Follows and NarrowedBy need a table, so put the Source into the References of its Def, and call NewFieldChoices")
+	}
+	if err != nil {
 		panic(fmt.Sprintf("table: the choices %s: %v", name, err))
+	}
+	return choices.withQuery(name)
+}
+
+// NewFieldChoices defines a live query with a name, for the reference or the tags of a table that have a name in JSON. That of a reference
+// in a line is like lines.part_id. It panics if there is no such field.
+//
+//go:noinline
+func NewFieldChoices[T any, S ~string](name string, t *Table[T, S], field string) *Choices[S] {
+	choices := t.table.defineChoices(name, field)
+	return &Choices[S]{choices.query, choices}
+}
+
+func (t *untypedTable) defineChoices(name, field string) *untypedChoices {
+	choices := t.def.choicesOf(field)
+	if choices == nil {
+		panic(fmt.Sprintf("table %s: the choices %s are for %q, which is not among its References and Tags", t.Name(), name, field))
+	}
+	return choices.untyped().withQuery(name)
+}
+
+// choices returns those of a Source without a live query.
+func (s Source) choices(label reflect.Type, scope untypedScope) (*untypedChoices, error) {
+	if err := s.check(scope); err != nil {
+		return nil, err
 	}
 	if label.Kind() == reflect.Pointer { // any label can be NULL
 		label = label.Elem()
@@ -72,7 +112,7 @@ func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *
 	source := &rows.Source{
 		Table: s.Table, Label: s.Label, LabelType: label, Parent: s.Parent, Detail: s.Detail, Order: s.Order,
 		KeyColumn: s.KeyColumn, Key: statement.KeyType(s.Key), InScope: s.Where, NeedsScope: scope.column != "", Locale: scope.locale.mustFill(),
-		Rules: scope.rules(),
+		Rules: scope.rules(), NarrowedBy: s.NarrowedBy, NarrowedColumn: cmp.Or(s.NarrowedColumn, s.NarrowedBy),
 	}
 	if users := scope.users; users != nil && strings.EqualFold(s.Table, users.Table) {
 		source.Disabled = users.Disabled
@@ -84,12 +124,20 @@ func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *
 		scope.addDefaultRule(s.Table)
 	}
 	tables.add(s.Reads)
-	query := livequery.New(name, func(ctx context.Context, tx *sql.Tx, l lookup) ([]views.Choice, error) {
-		return source.Offer(ctx, tx, rows.Lookup(l))
-	})
-	follow(query, tables, scope)
-	return &untypedChoices{query, source, tables, viewerFinder{scope: scope, tables: tables.tables()}}
+	return &untypedChoices{source: source, reads: tables, viewers: viewerFinder{scope: scope, tables: tables.tables()}}, nil
 }
+
+// withQuery returns a copy that has a new live query.
+func (c *untypedChoices) withQuery(name string) *untypedChoices {
+	named := *c
+	named.query = livequery.New(name, func(ctx context.Context, tx *sql.Tx, l lookup) ([]views.Choice, error) {
+		return c.source.Offer(ctx, tx, rows.Lookup(l))
+	})
+	follow(named.query, c.reads, c.viewers.scope)
+	return &named
+}
+
+func (c *untypedChoices) untyped() *untypedChoices { return c }
 
 func (s Source) check(scope untypedScope) error {
 	switch {
@@ -97,6 +145,8 @@ func (s Source) check(scope untypedScope) error {
 		return errors.New("the Source needs a Table and a Label")
 	case (s.Key == 0) != (s.KeyColumn == ""):
 		return errors.New("the Source needs both Key and KeyColumn, or neither")
+	case s.NarrowedBy == "" && s.NarrowedColumn != "":
+		return errors.New("Source.NarrowedColumn needs NarrowedBy")
 	case s.Where == "":
 		return nil
 	case s.IsShared || scope.column == "":
@@ -133,4 +183,10 @@ func (c *untypedChoices) check(ctx context.Context, tx *sql.Tx, scope, field, id
 // be PerViewer. The comboboxes of all lines of a form share their reads.
 func (c *Choices[S]) In(scope S) views.FirstChoices {
 	return offer{choices: c.choices, scope: string(scope)}
+}
+
+// Narrowed is In for a Source with NarrowedBy. The id is what the form has for that other reference, or "". The result still has the
+// label of each row in the scope, because a stored row can refer to any.
+func (c *Choices[S]) Narrowed(scope S, id string) views.FirstChoices {
+	return offer{choices: c.choices, scope: string(scope), narrowedTo: id}
 }

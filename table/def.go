@@ -27,10 +27,21 @@ type Scope[S ~string] struct {
 	Users *Users
 	// Roles is nil if each user who may read a table sees all its rows in the scope.
 	Roles *Roles[S]
+
+	// Schema is nil in a program with one database.
+	Schema *Schema
 }
 
-// Users describes the users of a program. Give the same one to each Scope, because the tables also find each other through it: a restore
-// needs those whose rows were deleted together.
+// Schema has the Defs of one database. Through it, a restore finds the tables whose rows were deleted together, and a second Def of a table
+// cannot write past the history or the functions of the first. All scopes without a Schema share one. A test that defines a table again
+// gives its scopes a new(Schema).
+type Schema struct {
+	tables rows.Registry
+}
+
+var defaultSchema Schema
+
+// Users describes the users of a program.
 type Users struct {
 	Of    func(context.Context) string // returns the id of the signed-in user, or ""
 	Table string                       // has the column id
@@ -38,15 +49,13 @@ type Users struct {
 	// Disabled is an SQL condition without an alias, or "". Such a user is not offered for a reference to Table, and is refused as its
 	// new value. Rows that refer to them keep them, and filters find those rows.
 	Disabled string
-
-	tables rows.Registry
 }
 
 func (u *Users) forRows() rows.Users {
 	if u == nil {
 		return rows.Users{}
 	}
-	return rows.Users{Of: u.Of, Table: u.Table, Name: u.Name, Tables: &u.tables}
+	return rows.Users{Of: u.Of, Table: u.Table, Name: u.Name}
 }
 
 // Def describes a table. It has the columns id, which is a text, and created, which is a bigint, unless it is Existing. Its other columns
@@ -106,6 +115,8 @@ type Def struct {
 
 	// Existing is nil for a table with the columns id and created.
 	Existing *Existing
+
+	labels map[string]string // the SQL with which each Source fills a field, by the name of that field in JSON
 }
 
 // Visible has conditions by role. Each names the table by its Alias, and each ? in it is the id of the user:
@@ -115,13 +126,21 @@ type Def struct {
 // A condition sees all rows of the tables that it reads. One that has no Def in the scope must be in Def.Reads.
 type Visible map[string]string
 
-// Enums has the possible values of fields, by their names in JSON. An import accepts them and their labels, and no other value. For a
-// form, check the value in Validate.
+// Enums has the possible values of fields, by their names in JSON. Insert and Update refuse any other new value but "", so let Validate
+// refuse that if the field is required. A stored value stays, and an undo brings it back. An import also accepts the labels of the values.
 type Enums map[string][]string
 
 // References has the rows to which fields can refer, by their names in JSON. Insert and Update accept the empty id. So let Validate
 // refuse it if the reference is required, which also tells an import that it needs the column. The empty id is stored as NULL if the column has
 // a foreign key, or if the field has the fieldtag null.
+//
+// A value is a [Source], or the result of [NewChoices]. A Source also fills the field that has the same name without _id, if that has the
+// tag db:"-". It joins the other table under the alias NAME_row, here customer_row, which your own SQL can use:
+//
+//	CustomerID string `json:"customer_id" db:"customer_id"`
+//	Customer   string `json:"customer" db:"-" form:"server"`
+//
+//	table.References{"customer_id": table.Source{Table: "customers", Label: "name"}}
 type References map[string]AnyChoices
 
 // Lines has the tables whose rows are edited in the form of their parent, by the name in JSON of the parent's slice:
@@ -161,7 +180,7 @@ type TagTable struct {
 	RowColumn string     // has the id of the row, and needs ON DELETE CASCADE
 	TagColumn string     // has the id of the tag
 	Labels    string     // the name in JSON of the field for the labels
-	Choices   AnyChoices // of another table, with labels of the type string
+	Choices   AnyChoices // a Source or Choices of another table, with labels of the type string
 }
 
 // Existing describes a table that other programs use too. It needs neither id nor created. Reading accepts whatever those programs have
@@ -214,7 +233,7 @@ type FileEdit struct {
 func (d Def) forRows(row reflect.Type) rows.Def {
 	def := rows.Def{
 		Row: row, FileEdit: reflect.TypeFor[FileEdit](),
-		Name: d.Name, Alias: d.Alias, Joins: strings.Join(d.Joins, "\n"), Enums: d.Enums, Parent: d.Parent,
+		Name: d.Name, Alias: d.Alias, Joins: strings.Join(d.Joins, "\n"), Enums: d.Enums, Parent: d.Parent, Labels: d.labels,
 		References: map[string]*rows.Source{}, Lines: map[string]rows.Def{}, Tags: map[string]rows.TagTable{},
 		Access: rows.Access{Readers: d.Readers, Visible: d.Visible, Follows: d.Follows, Reads: d.Reads, History: d.History},
 	}

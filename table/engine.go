@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/export"
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
 	"github.com/lockstep-go/lockstep/table/internal/purge"
+	"github.com/lockstep-go/lockstep/table/internal/relabel"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/storedfile"
 	"github.com/lockstep-go/lockstep/web/files"
@@ -56,6 +57,7 @@ type Engine struct {
 	imports *csvimport.Engine
 	files   *storedfile.Cleaner
 	purges  *purge.Engine
+	labels  *relabel.Engine
 }
 
 // NewEngine returns the engine of a program. It changes nothing in the database.
@@ -80,6 +82,7 @@ func NewEngine(ctx context.Context, cfg Config) (*Engine, error) {
 		imports: csvimport.New(cfg.DB, dialect, h),
 		files:   storedfile.NewCleaner(cfg.DB, cfg.Files, h),
 		purges:  purge.New(cfg.DB, locale, h),
+		labels:  relabel.New(cfg.DB, h),
 	}, nil
 }
 
@@ -128,13 +131,13 @@ func (e *Engine) Rules() []actors.Rule {
 	return rules
 }
 
-// Jobs returns the jobs find_unused_files, delete_unused_files, purge_rows, import_rows and csv_import, for runtime.Config.Jobs. The first
-// runs once an hour, and also deletes old imports, and the deleted rows that have expired.
+// Jobs returns the jobs find_unused_files, delete_unused_files, purge_rows, relabel_history, import_rows and csv_import, for
+// runtime.Config.Jobs. The first runs once an hour, and also deletes old imports, and the deleted rows that have expired.
 func (e *Engine) Jobs() []actors.JobExecutor {
 	findUnused := func(ctx context.Context, _ actors.JobCall[actors.None]) error {
 		return errors.Join(rows.ForgetExpired(ctx, e.cfg.DB, e.host), e.files.DeleteAllUnused(ctx), e.imports.DeleteExpired(ctx))
 	}
-	return append([]actors.JobExecutor{e.host.sweep.By(findUnused), e.files.Job(), e.purges.Job()}, e.imports.Jobs()...)
+	return append([]actors.JobExecutor{e.host.sweep.By(findUnused), e.files.Job(), e.purges.Job(), e.labels.Job()}, e.imports.Jobs()...)
 }
 
 // Attach gives the engine its runtime. Call it before that runs, and before any request is served.

@@ -42,5 +42,5 @@ func (c *FilterChoices[S]) Readers(may func(ctx context.Context, scope S) error)
 // In returns the values for the filter of the field with a name in JSON. Its first choices begin with "me" and "none" if these apply, which
 // do not count towards the limit. It reads with the rights of the viewer, as [Choices.In] does.
 func (c *FilterChoices[S]) In(scope S, field string) views.FirstChoices {
-	return offer{c.choices, string(scope), field}
+	return offer{choices: c.choices, scope: string(scope), field: field}
 }

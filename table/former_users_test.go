@@ -1,6 +1,9 @@
 package table_test
 
 import (
+	"database/sql"
+	"errors"
+	"fmt"
 	"net/http"
 	"testing"
 
@@ -114,5 +117,34 @@ func TestImportKeepsADisabledOrFormerUserAndAddsNone(t *testing.T) {
 		w.exec(`INSERT INTO people (id, name, email) VALUES ('new', 'Ben', 'new@example.com'); INSERT INTO members VALUES ('acme', 'new', 'boss')`)
 		confirmCSV(chooseStored(uploadCSV(w.ada, choreList, head+"Wash\tnow\tBen\tDee\nCook\tnow\tBen\tBen\n"), "update:name"))
 		want(t, "with a member of the same name", joined([]string{"Wash", "Cook"}, w.choreWith), "now/ben/dee|now/new/ben")
+	})
+}
+
+func TestErasedUserLeavesNoNameInHistoriesAndDeletedRows(t *testing.T) {
+	withChores(t, func(t *testing.T, w *workshop, chores *table.Table[chore, teamID]) {
+		const count = 150 // more than one part
+		for n := range count {
+			id, err := insertAs(w, "ada", chores, chore{Name: fmt.Sprint("Mop ", n), DoerID: "ada", HelperIDs: []string{"ada"}})
+			must(t, errors.Join(err, updateAs(w, "ada", chores, id, func(c *chore) { c.DoerID = "" })))
+			must(t, errorOf(deleteAs(w, "ada", chores, id)))
+		}
+		w.exec(`INSERT INTO people (id, name, email) VALUES ('nobody', 'Nobody', '')`)
+		replaced := 0
+		for hasMore := true; hasMore; {
+			must(t, w.transact(func(tx *sql.Tx) (err error) {
+				var part int
+				part, hasMore, err = w.engine.ReplaceInDeleted(t.Context(), tx, "ada", "nobody")
+				replaced += part
+				return err
+			}))
+		}
+		want(t, "replaced rows", replaced, count)
+		want(t, "entries with her name", w.count(`row_history WHERE changes LIKE '%"text":"Ada"%'`) >= count, true)
+
+		must(t, w.engine.Relabel(t.Context(), `A "former" user`, "ada", "nobody"))
+		w.waitForCount(`deleted_rows WHERE content LIKE '%"text":"Ada"%'`, 0)
+		want(t, "entries with her name", w.count(`row_history WHERE changes LIKE '%"text":"Ada"%'`), 0)
+		must(t, errorOf(restoreAs(w, "ada", chores, w.text(`SELECT row_id FROM deleted_rows WHERE title = 'Mop 7'`))))
+		want(t, "restored row", w.choreWith("Mop 7"), "//nobody")
 	})
 }

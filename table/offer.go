@@ -32,6 +32,8 @@ type offer struct {
 	choices *untypedChoices
 	scope   string
 	field   string // of a filter
+
+	narrowedTo string // the id of the other reference, or ""
 }
 
 // These are keys of lookups.Render.Answers.
@@ -61,11 +63,14 @@ func (o offer) First(ctx context.Context, limit int) ([]views.Choice, error) {
 }
 
 func (o offer) Search(ctx context.Context, text string, limit int) ([]views.Choice, error) {
+	if len(o.narrowedTo) > maxIDBytes || !statement.IsStorable(o.narrowedTo) {
+		return nil, nil
+	}
 	answers, key := lookups.Of(ctx).Answers, searchKey{o, text, limit}
 	if known, ok := answers[key].([]views.Choice); ok {
 		return known, nil
 	}
-	found, err := o.read(ctx, lookup{Text: text, Limit: limit})
+	found, err := o.read(ctx, lookup{Text: text, Limit: limit, NarrowedTo: o.narrowedTo})
 	if err == nil {
 		answers[key] = found
 	}
@@ -74,6 +79,7 @@ func (o offer) Search(ctx context.Context, text string, limit int) ([]views.Choi
 
 func (o offer) Label(ctx context.Context, id string) (string, error) {
 	render := lookups.Of(ctx)
+	o.narrowedTo = "" // so that all lines share their labels
 	if known, ok := render.Answers[labelKey{o, id}].(string); ok {
 		return known, nil
 	}

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -20,6 +21,7 @@ type Table[T any, S ~string] struct {
 // untypedTable is a Table without its type parameters.
 type untypedTable struct {
 	*rows.Table
+	def                           Def // has no Source
 	scope                         untypedScope
 	listReads, rowReads, allReads reads
 	viewers                       viewerFinder
@@ -33,11 +35,13 @@ type untypedScope struct {
 	locale    *Locale
 	users     *Users        // may be nil
 	roles     *untypedRoles // may be nil
+	schema    *Schema
 }
 
 //go:noinline
 func withoutType[S ~string](s Scope[S]) untypedScope {
 	untyped := untypedScope{column: s.Column, ruleReads: s.RuleReads, locale: s.Locale, users: s.Users, roles: (*untypedRoles)(s.Roles)}
+	untyped.schema = cmp.Or(s.Schema, &defaultSchema)
 	if of := s.Of; of != nil {
 		untyped.of = func(r *http.Request) string { return string(of(r)) }
 	}
@@ -55,8 +59,11 @@ func newTable(row reflect.Type, scope untypedScope, def Def) *untypedTable {
 	if scope.column != "" && scope.of == nil {
 		panic(fmt.Sprintf("table %s: its Scope has the Column %q, so it needs the function Of", def.Name, scope.column))
 	}
+	if err := def.replaceSources(row, scope); err != nil {
+		panic(fmt.Sprintf("table %s: %v", def.Name, err))
+	}
 	forRows := def.forRows(row)
-	forRows.Users, forRows.Rules = scope.users.forRows(), scope.rules()
+	forRows.Users, forRows.Rules, forRows.Registry = scope.users.forRows(), scope.rules(), &scope.schema.tables
 	t, err := rows.New(forRows, scope.column, scope.locale.mustFill())
 	if err != nil {
 		panic(fmt.Sprintf("table %s: %v", def.Name, err))
@@ -65,7 +72,7 @@ func newTable(row reflect.Type, scope untypedScope, def Def) *untypedTable {
 	if def.History {
 		who.restores = def.Name
 	}
-	return &untypedTable{t, scope, def.listReads(row, scope.column), def.rowReads(row, scope.column), def.allReads(row, scope.column), who}
+	return &untypedTable{t, def, scope, def.listReads(row, scope.column), def.rowReads(row, scope.column), def.allReads(row, scope.column), who}
 }
 
 //go:noinline
@@ -102,6 +109,11 @@ func (t *Table[T, S]) ForUser(ctx context.Context, scope S) Rows[T] {
 // the scope has no Column, pass "". If it has one, "" makes each method of the rows return an error.
 func (t *Table[T, S]) AllIn(scope S) Rows[T] {
 	return Rows[T]{t.table.In(string(scope)).NeedingScope("AllIn")}
+}
+
+// ID returns the id of a row. It is "" for the zero value.
+func (t *Table[T, S]) ID(row T) string {
+	return t.table.IDOf(&row)
 }
 
 // Title returns the name of a row. It is never blank, and has at most about 200 characters.

@@ -173,7 +173,8 @@ func teamOf(r *http.Request) teamID { return teamID(r.PathValue("team")) }
 
 func defineShop(d database, locale *table.Locale) shop {
 	perTeam := table.Scope[teamID]{Column: "team_id", Of: teamOf, RuleReads: map[string]string{"members": "team_id"}, Locale: locale}
-	shared := table.Scope[teamID]{Locale: locale}
+	perTeam.Schema = new(table.Schema)
+	shared := table.Scope[teamID]{Locale: locale, Schema: perTeam.Schema}
 	choices := map[string]*table.Choices[teamID]{
 		"category": table.NewChoices[string]("category_choices", perTeam, table.Source{Table: "categories", Label: "name"}),
 		"folder":   table.NewChoices[string]("folder_choices", perTeam, table.Source{Table: "folders", Label: "name"}),

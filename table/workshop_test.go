@@ -105,6 +105,7 @@ func (w *workshop) roleOf(ctx context.Context, team teamID) (role string, err er
 func (w *workshop) define(p *program, options []func(*workshop, *table.Def)) {
 	scope := w.perTeam
 	scope.Roles, scope.Users = table.NewRoles(w.roleOf), &table.Users{Of: userOf, Table: "people", Name: "name"}
+	scope.Schema = new(table.Schema)
 	w.scope = scope
 	p.may = func(ctx context.Context, team teamID) error {
 		return scope.Roles.Allow(ctx, team, "boss", "technician")

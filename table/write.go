@@ -20,7 +20,7 @@ const (
 	Restore = WriteKind(rows.Restore)
 )
 
-// Write is one write of one row, for the function of [Table.OnWrite]. Its rows have their lines, and all labels, whoever may see them.
+// Write is one write of one row, for the functions of [Table.OnWrite]. Its rows have their lines, and all labels, whoever may see them.
 type Write[T any, S ~string] struct {
 	Kind  WriteKind
 	Scope S
@@ -46,27 +46,32 @@ func (w Write[T, S]) Store() error {
 	return w.store()
 }
 
-// OnWrite sets the function that sees each insert, change, deletion and restore of a row, in its transaction. Each method of [Rows] that
-// writes passes it, and so does an import. Other SQL does not, nor does a cascade of the database.
+// OnWrite adds functions that see each insert, change, deletion and restore of a row, in its transaction. Each method of [Rows] that
+// writes passes them, and so does an import. Other SQL does not, nor does a cascade of the database.
 //
-// The function can change the row, write other rows and enqueue jobs. It refuses the write with an error of actors.Reject or
+// A function can change the row, write other rows and enqueue jobs. It refuses the write with an error of actors.Reject or
 // actors.RejectField, which a form shows and an import lists. It can run again after a conflict, so it must act only on the transaction.
 //
 // While a row is deleted, and until it is back, the function does not see what the functions of other rows write to it. So it counts the
 // row once, as it was before the deletion.
 //
-// Call OnWrite in an init function. It panics if the table has such a function already.
+// The functions run in the order in which they were added, until one returns an error. Each sees what the earlier ones have changed or
+// stored. Call OnWrite in an init function. Go runs those of a package in the order of their files' names, so add functions that depend on
+// each other with one call.
 //
 //go:noinline
-func (t *Table[T, S]) OnWrite(see func(ctx context.Context, tx *sql.Tx, w Write[T, S]) error) {
-	t.table.onWrite(see == nil, func(ctx context.Context, tx *sql.Tx, w rows.Write) error {
-		return see(ctx, tx, Write[T, S]{WriteKind(w.Kind), S(w.Scope), w.User, *w.Before.(*T), w.After.(*T), writeclient.Of(ctx), w.Store})
-	})
+func (t *Table[T, S]) OnWrite(functions ...func(ctx context.Context, tx *sql.Tx, w Write[T, S]) error) {
+	for _, see := range functions {
+		t.table.onWrite(see == nil, func(ctx context.Context, tx *sql.Tx, w rows.Write) error {
+			return see(ctx, tx, Write[T, S]{WriteKind(w.Kind), S(w.Scope), w.User, *w.Before.(*T), w.After.(*T), writeclient.Of(ctx), w.Store})
+		})
+	}
 }
 
 //go:noinline
 func (t *untypedTable) onWrite(isNil bool, hook rows.Hook) {
-	if isNil || !t.SetHook(hook) {
-		panic("table " + t.Name() + ": OnWrite needs a function, and can be called only once")
+	if isNil {
+		panic("table " + t.Name() + ": OnWrite got a nil function")
 	}
+	t.AddHook(hook)
 }

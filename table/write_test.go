@@ -50,7 +50,36 @@ func TestEachWayToWritePassesTheFunction(t *testing.T) {
 			"insert by ada in acme:  > Door", "update by ben in acme: Boiler > Pump", "update by ben in acme: Pump > Valve",
 			"delete by ada in acme: Door > ", "restore by ada in acme:  > Door", "update by  in acme: Roof > Roof", "insert by ben in acme:  > Gate",
 		}, "|"))
-		wantPanic(t, "only once", func() { w.orders.OnWrite(func(context.Context, *sql.Tx, orderWrite) error { return nil }) })
+	})
+}
+
+func TestFunctionsRunInTheOrderInWhichTheyWereAdded(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		appending := func(word string) func(context.Context, *sql.Tx, table.Write[category, teamID]) error {
+			return func(_ context.Context, _ *sql.Tx, w table.Write[category, teamID]) error {
+				if w.After.Name == "Stop one" {
+					return actors.Reject("stop", "Refused before "+word)
+				}
+				w.After.Name += " " + word
+				return w.Store()
+			}
+		}
+		s.categories.OnWrite(appending("one"), appending("two"))
+		s.categories.OnWrite(appending("three"))
+		must(t, insertRow(s.database, s.categories, category{Name: "Tea"}))
+		wantRefusal(t, "insert", insertRow(s.database, s.categories, category{Name: "Stop"}), "Refused before two")
+		want(t, "rows", titlesOf(s.database, s.categories, ""), "Tea one two three")
+		wantPanic(t, "nil function", func() { s.categories.OnWrite(nil) })
+	})
+}
+
+func TestSecondDefCannotWritePastAFunctionUnlessItHasAnotherSchema(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		s.categories.OnWrite(func(context.Context, *sql.Tx, table.Write[category, teamID]) error { return nil })
+		scope, def := table.Scope[teamID]{Column: "team_id", Of: teamOf, Schema: s.perTeam.Schema}, table.Def{Name: "categories", Alias: "c"}
+		wantPart(t, "error", insertRow(s.database, table.New[category](scope, def), category{Name: "Tea"}), "table.Schema")
+		scope.Schema = new(table.Schema)
+		must(t, insertRow(s.database, table.New[category](scope, def), category{Name: "Tea"}))
 	})
 }
 

@@ -194,9 +194,8 @@ class ComboboxElement extends HTMLElement {
 		this.#isOpen &&= !value;
 		this.show();
 		if (isOther) for (const type of ["input", "change"]) select.dispatchEvent(new Event(type, { bubbles: true }));
-		// Updates keep only the options of a form that was rendered again.
-		const isFirst = value && this.#offersFirst && !this.#summary.dataset.lsResults;
-		if (isOther && isFirst && select.form) rerenderTyped(select.form, this.#input.name);
+		// Updates keep only the options of a form that was rendered again, and those of other fields can depend on this one.
+		if (isOther && value && this.#offersFirst && select.form) rerenderTyped(select.form, this.#input.name);
 	}
 
 	/** Returns to the choice that typing has ended. The results of a search can have replaced its option. */

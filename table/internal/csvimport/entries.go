@@ -77,6 +77,10 @@ func (r reader) decodeRow(row csvfile.Row, labels targets) (e entry, err error) 
 		case f.IsTags:
 			tags[f.Name], refusals[f.Name] = r.resolveTags(&e, f, labels)
 			entered[f.Name] = importer.IDsOf(tags[f.Name])
+		case f.NarrowedBy != "" && labels[r.narrowedLabel(row, f)] != nil:
+			id, refusal := r.resolveNarrowed(f, labels[r.narrowedLabel(row, f)])
+			entered.Set(f.Name, id)
+			refusals[f.Name] = refusal
 		case f.IsReference:
 			id, refusal := e.resolve(r.into.Locale, f, r.labelIn(row, f), r.imp.presetOf(f.Name), labels)
 			entered.Set(f.Name, id)

@@ -76,7 +76,7 @@ func (r run) readChoices(ctx context.Context, references []importer.Field) (targ
 		}
 		for _, choice := range choices {
 			if f.HasKeys {
-				choice = rows.Choice{ID: choice.ID, Label: choice.ID, OwnLabel: choice.ID}
+				choice = rows.Choice{ID: choice.ID, Label: choice.ID, OwnLabel: choice.ID, Within: choice.Within}
 			}
 			// A label without its parent or its detail is right if only one row has it, and otherwise ambiguous.
 			titles := []string{choice.FullLabel(), choice.Label, choice.OwnLabel}
@@ -84,7 +84,9 @@ func (r run) readChoices(ctx context.Context, references []importer.Field) (targ
 				titles = append(titles, choice.FullLabel(), choice.Address)
 			}
 			for _, title := range slices.Compact(titles) {
-				offered.addLabel(labelOf(f.Name, title), choice.ID)
+				if offered.addLabel(labelOf(f.Name, title), choice.ID); f.NarrowedBy != "" {
+					offered.addLabel(labelWithin(f.Name, choice.Within, title), choice.ID)
+				}
 			}
 		}
 	}
@@ -107,22 +109,28 @@ func (r run) saveUsedLabels(ctx context.Context, references []importer.Field, of
 		defer clear(unsaved)
 		return r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error { return r.saveTargets(ctx, tx, unsaved) })
 	}
-	note := func(row csvfile.Row, field, title string) {
-		l := labelOf(field, title)
+	note := func(row csvfile.Row, f importer.Field, title string) {
+		l := labelOf(f.Name, title)
+		if ids, isNarrowed := r.narrow(row, f, offered); isNarrowed {
+			if d := r.narrowedLabel(row, f); !isSaved[d] {
+				unsaved[d], isSaved[d] = ids, true
+			}
+			return
+		}
 		for _, d := range l {
 			if ids := offered[d]; ids != nil && !isSaved[d] {
 				unsaved[d], isSaved[d] = ids, true
 			}
 		}
 		if len(offered.find(l)) != 1 && r.refusalOfRow(row) == "" {
-			unknown[useOf(field, title)]++
+			unknown[useOf(f.Name, title)]++
 		}
 	}
 	err := r.eachPiece(ctx, func(p piece) error {
 		for _, row := range p.rows {
 			for _, f := range references {
 				for _, title := range r.labelsIn(row, f) {
-					note(row, f.Name, title)
+					note(row, f, title)
 				}
 			}
 			if refersToFile && r.titleOf(row) != "" {
@@ -148,6 +156,9 @@ func (r run) readLabels(ctx context.Context, some []csvfile.Row) (targets, error
 		for _, row := range some {
 			for _, title := range r.labelsIn(row, f) {
 				titles[title] = true
+			}
+			if f.NarrowedBy != "" {
+				digests = append(digests, r.narrowedLabel(row, f))
 			}
 		}
 		for title := range titles {

@@ -18,6 +18,7 @@ type Field struct {
 	EnglishLabel        string      // is in the files that were exported before the program was translated
 	Kind                locale.Kind // of a reference, that of its label
 	Values              []string    // of an enum
+	NarrowedBy          string      // of a reference, as in its Source
 
 	TitlePart int // orders the fields of which the row's title consists, and is 0 for the others
 
@@ -52,6 +53,7 @@ func (im *Importer) Fields() []Field {
 		if source := im.shape.Def.References[c.Name]; source != nil {
 			f.IsReference, f.RefersToOwnTable, shown = true, source.Table == im.shape.Def.Name, im.rows.LabelColumn(c)
 			f.IsTags, f.HasParent, f.ExportsKeys = c.HasTagIDs(), source.Parent != "", shown.Name == c.Name
+			f.NarrowedBy = source.NarrowedBy
 		}
 		f.Label, f.shown, f.IsExported, f.TitlePart = im.rows.LabelOf(shown), shown.ValueType(), shown.Is("export"), im.titlePart(c)
 		if f.IsTags {

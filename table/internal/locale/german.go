@@ -35,13 +35,15 @@ var germanOfRows = map[string]string{
 
 	"With this, “{field}” would exceed {limit}.": "Damit würde „{field}“ {limit} überschreiten.",
 
-	"Select at least one row.":               "Wählen Sie mindestens eine Zeile aus.",
-	"Select at most 1,000 rows.":             "Wählen Sie höchstens 1.000 Zeilen aus.",
-	"This record was deleted.":               "Dieser Eintrag wurde gelöscht.",
-	"This no longer exists. Choose another.": "Diesen Eintrag gibt es nicht mehr. Wählen Sie einen anderen.",
-	"Another record already has this value.": "Dieser Wert ist schon vergeben.",
-	"Hidden":                                 "Verborgen",
-	"Enter a value.":                         "Geben Sie einen Wert ein.",
+	"Select at least one row.":                                         "Wählen Sie mindestens eine Zeile aus.",
+	"Select at most 1,000 rows.":                                       "Wählen Sie höchstens 1.000 Zeilen aus.",
+	"This record was deleted.":                                         "Dieser Eintrag wurde gelöscht.",
+	"This no longer exists. Choose another.":                           "Diesen Eintrag gibt es nicht mehr. Wählen Sie einen anderen.",
+	"This value is not offered. Choose another.":                       "Dieser Wert steht nicht zur Wahl. Wählen Sie einen anderen.",
+	"This does not belong to the choice in “{label}”. Choose another.": "Dieser Eintrag gehört nicht zur Auswahl bei „{label}“. Wählen Sie einen anderen.",
+	"Another record already has this value.":                           "Dieser Wert ist schon vergeben.",
+	"Hidden":                                                           "Verborgen",
+	"Enter a value.":                                                   "Geben Sie einen Wert ein.",
 
 	"The database does not allow these values.":                                             "Die Datenbank erlaubt diese Werte nicht.",
 	"The database does not allow this value. Its rule is “{name}”.":                         "Die Datenbank erlaubt diesen Wert nicht. Ihre Regel heißt „{name}“.",

@@ -63,7 +63,7 @@ func (r *Rows) EachWritten(ctx context.Context, db statement.Querier, visit func
 		for _, f := range hiding {
 			f.setIDs(row, without(f.idsIn(row), f.hiddenIn(row)))
 		}
-		visit(r.idOf(row), row)
+		visit(r.IDOf(row), row)
 		return err
 	})
 }
@@ -74,7 +74,7 @@ func (r *Rows) EachAmong(ctx context.Context, db statement.Querier, ids []string
 		err := r.among(some...).Each(ctx, db, "", func(result *sql.Rows) error {
 			row := r.NewRow()
 			err := scan(result, r.columns, row)
-			visit(r.idOf(row), row)
+			visit(r.IDOf(row), row)
 			return err
 		})
 		if err != nil {
@@ -128,6 +128,9 @@ func (r *Rows) checkAllReferences(ctx context.Context, tx *sql.Tx, rows []any, c
 			}
 		}
 		if err := r.checkUnchecked(ctx, tx, c, ids, checked); err != nil {
+			return err
+		}
+		if err := r.noteNarrowingIDs(ctx, tx, c, ids, checked); err != nil {
 			return err
 		}
 	}

@@ -101,7 +101,7 @@ func (r *Rows) capture(ctx context.Context, from *catalog, q statement.Query, co
 	}
 	short, names, labels := Keep(r.recorded(), func(c Column) bool { return !c.Is("text") }), r.keptNames(), map[reference]shown{}
 	for _, row := range rows {
-		kept := keptRow{Columns: snapshots[r.idOf(row)], Title: r.showTitle(row), Shown: map[string]shown{}, Names: names}
+		kept := keptRow{Columns: snapshots[r.IDOf(row)], Title: r.showTitle(row), Shown: map[string]shown{}, Names: names}
 		for _, c := range short {
 			if kept.Shown[c.Name], err = r.showOnce(ctx, from.tx, c, row, labels); err != nil {
 				return nil, err
@@ -110,7 +110,7 @@ func (r *Rows) capture(ctx context.Context, from *catalog, q statement.Query, co
 		if kept.Columns != nil { // a join can return a row twice
 			all = append(all, kept)
 		}
-		delete(snapshots, r.idOf(row))
+		delete(snapshots, r.IDOf(row))
 	}
 	return all, nil
 }
@@ -121,7 +121,7 @@ func (r *Rows) showOnce(ctx context.Context, tx *sql.Tx, c Column, row any, labe
 	if source == nil || c.tags != nil || r.LabelColumn(c).IsExpression {
 		return r.show(ctx, tx, c, row)
 	}
-	key := reference{source, c.In(row).String()}
+	key := reference{source: source, id: c.In(row).String()}
 	value, isKnown := labels[key]
 	if !isKnown {
 		value, err = r.show(ctx, tx, c, row)

@@ -158,7 +158,7 @@ func (r *Rows) formerText(ctx context.Context, reader *reader, value shown) stri
 
 // mayMissRowsOf reports whether the viewer may be unable to see a row of a table. One without a Def stands for any table.
 func (r *Rows) mayMissRowsOf(table string) bool {
-	if len(r.def.Users.Tables.named(table)) == 0 {
+	if !slices.ContainsFunc(r.def.Registry.named(table), (*Table).hasLogs) {
 		table = ""
 	}
 	if r.restrictions == nil && r.user == "" { // the viewer of a live query has no role if that is irrelevant for the tables of the Def

@@ -27,6 +27,9 @@ type Source struct {
 	KeyColumn                           string // with Key, of an existing table
 	Key                                 statement.KeyType
 
+	NarrowedBy, NarrowedColumn string            // both are "" unless another reference narrows the choices
+	narrowedKey                statement.KeyType // of the table to which that one leads
+
 	InScope     string // the condition for the rows of a scope, whose id is ?, or "" for all rows
 	ScopeColumn string // that InScope compares, unless that is the application's condition
 	Disabled    string // the condition for the rows that keep their labels and can be no new value, or ""
@@ -53,6 +56,8 @@ type Lookup struct {
 	IDs    []string          // nil for any row
 	Text   string
 	Limit  int
+
+	NarrowedTo string `json:",omitzero"` // the id in Source.NarrowedColumn, or "" for any row
 }
 
 // lookupOf asks for the row with an id.
@@ -65,6 +70,7 @@ type Choice struct {
 	Detail    string // is "" unless another choice of the same answer has the label too
 
 	Address string // the detail, needed or not, if it is an e-mail address
+	Within  string // the id in Source.NarrowedColumn, or ""
 
 	cell string // the label as an export has it
 }
@@ -155,13 +161,16 @@ func (s *Source) findAmong(ctx context.Context, tx *sql.Tx, restrictions *visibi
 	return found, err
 }
 
-// query selects the id, the label, the parent and the detail of the rows that a lookup may find.
+// query selects the id, the label, the parent, the detail and the narrowing id of the rows that a lookup may find.
 func (s *Source) query(lookup Lookup) statement.Query {
 	q := s.inScope(lookup.Scope)
 	if lookup.IDs != nil {
 		q.WhereKey(s.Key, lookup.IDs...)
 	} else {
 		q.Where(s.filled() + " IS NOT NULL")
+	}
+	if lookup.NarrowedTo != "" && s.NarrowedBy != "" {
+		q.WhereIn(s.narrowedSQL(), q.BindIDs(s.narrowedKey, lookup.NarrowedTo))
 	}
 	return q
 }
@@ -199,7 +208,7 @@ func (s *Source) inScope(scope string) statement.Query {
 		q.Select, q.Order = "CAST("+q.ID+" AS text)", " ORDER BY "+order+", "+table+"."+q.ID
 		q.Where(q.ID + " IS NOT NULL")
 	}
-	q.Select += ", " + s.Label + ", " + cmp.Or(s.Parent, "NULL") + ", " + cmp.Or(s.Detail, "NULL")
+	q.Select += ", " + s.Label + ", " + cmp.Or(s.Parent, "NULL") + ", " + cmp.Or(s.Detail, "NULL") + ", CAST(" + s.narrowedSQL() + " AS text)"
 	if s.InScope != "" {
 		q.Where(s.InScope, scope)
 	}
@@ -260,14 +269,17 @@ func (s *Source) read(ctx context.Context, tx *sql.Tx, q statement.Query, limit 
 
 func (s *Source) scan(result *sql.Rows) (Choice, error) {
 	var key string
-	var parent, detail sql.NullString
+	var parent, detail, within sql.NullString
 	target := reflect.New(reflect.PointerTo(s.LabelType)) // NULL leaves it nil
-	if err := result.Scan(&key, target.Interface(), &parent, &detail); err != nil {
+	if err := result.Scan(&key, target.Interface(), &parent, &detail, &within); err != nil {
 		return Choice{}, err
 	}
 	label := target.Elem().Interface()
 	cell, _ := s.Locale.Cell(label)
 	c := Choice{ID: s.Key.IDOf(key), OwnLabel: s.Locale.Title(label), Detail: detail.String, cell: cell}
+	if within.Valid {
+		c.Within = s.narrowedKey.IDOf(within.String)
+	}
 	if strings.Contains(c.Detail, "@") {
 		c.Address = c.Detail
 	}

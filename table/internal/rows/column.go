@@ -37,8 +37,8 @@ type Column struct {
 	KeyType statement.KeyType // of the id of an existing table, or of the existing table to which the column refers
 }
 
-// columnsOf returns the columns of a struct, including those of the structs that it embeds.
-func columnsOf(row reflect.Type) ([]Column, error) {
+// columnsOf returns the columns of a struct, including those of the structs that it embeds. labels is Def.Labels.
+func columnsOf(row reflect.Type, labels map[string]string) ([]Column, error) {
 	if row.Kind() != reflect.Struct {
 		return nil, fmt.Errorf("a row must be a struct, and not a %s", row)
 	}
@@ -47,10 +47,13 @@ func columnsOf(row reflect.Type) ([]Column, error) {
 		if field.Anonymous && field.Type.Kind() == reflect.Pointer && field.Tag.Get("db") != "-" {
 			return nil, fmt.Errorf("the struct embeds the pointer %s, which is nil in a new row: embed the struct itself", field.Type)
 		}
-		if !field.IsExported() || field.Anonymous || field.Tag.Get("db") == "-" {
+		c := newColumn(field)
+		if c.DB == "-" {
+			c.DB = cmp.Or(labels[c.Name], c.DB)
+		}
+		if !field.IsExported() || field.Anonymous || c.DB == "-" {
 			continue
 		}
-		c := newColumn(field)
 		if err := c.checkTags(columns); err != nil {
 			return nil, fmt.Errorf("the field %s %w", field.Name, err)
 		}

@@ -49,7 +49,7 @@ func (r *Rows) newDeleter(ctx context.Context, tx *sql.Tx) *deleter {
 		d.keeps = newCatalog(tx)
 	}
 	if outer := outerWrites(ctx); len(outer) > 0 && !r.IsExisting() {
-		if last := outer[len(outer)-1]; last.all.keeps != nil && last.all.def.Users.Tables == r.def.Users.Tables {
+		if last := outer[len(outer)-1]; last.all.keeps != nil && last.all.def.Registry == r.def.Registry && r.hasLogs() {
 			d.cause, d.keeps = last, last.all.keeps
 		}
 	}
@@ -58,7 +58,7 @@ func (r *Rows) newDeleter(ctx context.Context, tx *sql.Tx) *deleter {
 
 func (d *deleter) deleteAll(ctx context.Context, tx *sql.Tx, ids []string) (Deletion, error) {
 	ids, err := d.lockVisible(ctx, tx, ids)
-	hasHook := d.hook.Load() != nil
+	hasHook := d.hooks.Load() != nil
 	if err == nil && (hasHook || d.keeps != nil) {
 		ids, err = d.Unnarrowed().referrersFirst(ctx, tx, ids)
 	}
@@ -153,7 +153,7 @@ func (r *Rows) referrersFirst(ctx context.Context, tx *sql.Tx, oldestFirst []str
 			row := r.NewRow()
 			err := scan(result, r.columns, row)
 			for _, c := range own {
-				referred[r.idOf(row)] = append(referred[r.idOf(row)], c.In(row).String())
+				referred[r.IDOf(row)] = append(referred[r.IDOf(row)], c.In(row).String())
 			}
 			return err
 		})

@@ -73,7 +73,7 @@ func (t *Table) storedNameOf(field string, stored, row any) (name string, isKept
 	if err != nil || at < 0 || at >= len(after) || !isCell {
 		return field, !lines.differs(stored, row)
 	}
-	hasID := func(line any) bool { return lines.table.idOf(line) == lines.table.idOf(after[at]) }
+	hasID := func(line any) bool { return lines.table.IDOf(line) == lines.table.IDOf(after[at]) }
 	was := slices.IndexFunc(before, hasID)
 	isFirst := slices.IndexFunc(after, hasID) == at // a second line with that id is a new one
 	return slice + "." + strconv.Itoa(was) + "." + cell, was >= 0 && isFirst && !c.differs(before[was], after[at])

@@ -13,7 +13,6 @@ import (
 type Users struct {
 	Of          func(context.Context) string
 	Table, Name string
-	Tables      *Registry
 }
 
 // historyEntry is a row of the table row_history.
@@ -191,8 +190,8 @@ func (r *Rows) compareLines(ctx context.Context, tx *sql.Tx, field linesField, b
 	}
 	unmatched := r.byID(field.In(before))
 	for line := range pointersTo(field.In(after)) {
-		old, kind := unmatched[r.idOf(line)], Update
-		if delete(unmatched, r.idOf(line)); old == nil {
+		old, kind := unmatched[r.IDOf(line)], Update
+		if delete(unmatched, r.IDOf(line)); old == nil {
 			old, kind = r.NewRow(), Insert
 		}
 		if err := add(kind, old, line, line); err != nil {
@@ -200,7 +199,7 @@ func (r *Rows) compareLines(ctx context.Context, tx *sql.Tx, field linesField, b
 		}
 	}
 	for line := range pointersTo(field.In(before)) {
-		if unmatched[r.idOf(line)] == nil {
+		if unmatched[r.IDOf(line)] == nil {
 			continue
 		}
 		if err := add(Delete, line, r.NewRow(), line); err != nil {

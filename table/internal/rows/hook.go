@@ -19,17 +19,23 @@ type Write struct {
 	Store         func() error
 }
 
-// Hook is the function of table.Table.OnWrite.
+// Hook is a function of table.Table.OnWrite.
 type Hook func(context.Context, *sql.Tx, Write) error
 
-// SetHook reports whether the table had none.
-func (t *Table) SetHook(hook Hook) bool {
-	return t.hook.CompareAndSwap(nil, &hook)
+// AddHook makes a hook run after the earlier ones.
+func (t *Table) AddHook(hook Hook) {
+	t.addingHook.Lock()
+	defer t.addingHook.Unlock()
+	var hooks []Hook
+	if earlier := t.hooks.Load(); earlier != nil {
+		hooks = slices.Clip(*earlier)
+	}
+	t.hooks.Store(new(append(hooks, hook)))
 }
 
 // isObserved reports whether a write needs the row as it was before.
 func (t *Table) isObserved() bool {
-	return t.def.History || t.hook.Load() != nil
+	return t.def.History || t.hooks.Load() != nil
 }
 
 // outerWritesKey is the key of the writes whose hooks are running, from the outermost.
@@ -68,15 +74,20 @@ func (r *Rows) forMessages(ctx context.Context) *Rows {
 }
 
 func (w *write) callHook(ctx context.Context, tx *sql.Tx, store func() error) error {
-	hook := w.all.hook.Load()
-	if hook == nil || w.meetsAbsentRow(ctx) {
+	hooks := w.all.hooks.Load()
+	if hooks == nil || w.meetsAbsentRow(ctx) {
 		return nil
 	}
 	if depth := len(outerWrites(ctx)); depth >= maxHookDepth {
 		return fmt.Errorf("write %s: functions of OnWrite have called each other %d times; to change its own row, such a function sets Write.After", w.all.def.Name, depth)
 	}
-	before := CopyOf(w.before) // the history needs it as it was
-	w.all.Detach(before)
-	seen := Write{Kind: w.kind, Scope: w.all.scope, User: w.all.writer(ctx), Before: before, After: w.row, Store: store}
-	return (*hook)(withOuterWrite(ctx, w), tx, seen)
+	for _, hook := range *hooks {
+		before := CopyOf(w.before) // the history and the next hook need it as it was
+		w.all.Detach(before)
+		seen := Write{Kind: w.kind, Scope: w.all.scope, User: w.all.writer(ctx), Before: before, After: w.row, Store: store}
+		if err := hook(withOuterWrite(ctx, w), tx, seen); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -47,13 +47,13 @@ func (t *Table) findLines() error {
 // ofLines returns the rows of a table of lines, for the same scope and viewer.
 func (r *Rows) ofLines(field linesField) *Rows {
 	lines := *r
-	lines.Table = field.table
+	lines.Table, lines.reverted = field.table, nil
 	return &lines
 }
 
 func (r *Rows) readLines(ctx context.Context, db statement.Querier, row any) error {
 	for _, field := range r.lines {
-		stored, err := r.ofLines(field).linesOf(ctx, db, r.idOf(row))
+		stored, err := r.ofLines(field).linesOf(ctx, db, r.IDOf(row))
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (t *Table) changedLines(stored, row any) []linesField {
 	return slices.DeleteFunc(slices.Clone(t.lines), func(field linesField) bool {
 		before, after := slices.Collect(pointersTo(field.In(stored))), slices.Collect(pointersTo(field.In(row)))
 		return slices.EqualFunc(before, after, func(a, b any) bool {
-			return field.table.idOf(a) == field.table.idOf(b) && len(field.table.Changed(a, b)) == 0
+			return field.table.IDOf(a) == field.table.IDOf(b) && len(field.table.Changed(a, b)) == 0
 		})
 	})
 }
@@ -87,8 +87,8 @@ func (t *Table) changedLines(stored, row any) []linesField {
 func (field linesField) eachLine(stored, row any, visit func(position int, old, line any) error) error {
 	unmatched := field.table.byID(field.In(stored))
 	for i, line := range slices.Collect(pointersTo(field.In(row))) {
-		old := unmatched[field.table.idOf(line)]
-		delete(unmatched, field.table.idOf(line))
+		old := unmatched[field.table.IDOf(line)]
+		delete(unmatched, field.table.IDOf(line))
 		if err := visit(i, old, line); err != nil {
 			return withFieldsBelow(fmt.Sprintf("%s.%d.", field.Name, i), err)
 		}
@@ -155,7 +155,7 @@ func pointersTo(lines reflect.Value) iter.Seq[any] {
 func (t *Table) byID(lines reflect.Value) map[string]any {
 	byID := map[string]any{}
 	for line := range pointersTo(lines) {
-		byID[t.idOf(line)] = line
+		byID[t.IDOf(line)] = line
 	}
 	return byID
 }
@@ -182,7 +182,7 @@ func (t *Table) cleanLines(stored, row any) {
 		}
 		known := field.table.byID(before)
 		for line := range pointersTo(after) {
-			old, isStored := known[field.table.idOf(line)]
+			old, isStored := known[field.table.IDOf(line)]
 			if !isStored {
 				old = field.table.NewRow()
 			}

@@ -145,7 +145,7 @@ func cachedColumnsOf(row reflect.Type) ([]Column, error) {
 	if known, ok := structColumns.Load(row); ok {
 		return known.([]Column), nil
 	}
-	columns, err := columnsOf(row)
+	columns, err := columnsOf(row, nil)
 	if err == nil {
 		structColumns.Store(row, columns)
 	}

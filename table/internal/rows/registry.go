@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// Registry has the Defs of a program by the names of their tables. It is safe for concurrent use, and nil has none.
+// Registry has the Defs of a database by the names of their tables. It is safe for concurrent use, and nil has none.
 type Registry struct {
 	mu     sync.RWMutex
 	byName map[string][]*Table
@@ -35,9 +35,9 @@ func (g *Registry) named(name string) []*Table {
 }
 
 // writerOf returns the Def through which a table is written. If several can be, it prefers that of the struct with a name. It returns nil
-// if the table has no Def.
+// if the table has no Def whose rows can be restored.
 func (g *Registry) writerOf(name, structName string) *Table {
-	defs := slices.DeleteFunc(slices.Clone(g.named(name)), func(t *Table) bool { return t.parent != nil })
+	defs := slices.DeleteFunc(slices.Clone(g.named(name)), func(t *Table) bool { return t.parent != nil || !t.hasLogs() })
 	if len(defs) == 0 {
 		return nil
 	}
@@ -50,9 +50,10 @@ func (g *Registry) writerOf(name, structName string) *Table {
 
 // checkWritable returns an error if a write would miss the hook or the history of another Def, or if the user's role is unknown.
 func (r *Rows) checkWritable() error {
-	for _, other := range r.def.Users.Tables.named(r.def.Name) {
+	for _, other := range r.def.Registry.named(r.def.Name) {
 		if other = cmp.Or(other.parent, other); other != r.Table && other.isObserved() {
-			return fmt.Errorf("write %s: the Def for %s has a History or a function of OnWrite, so write only through that one", r.def.Name, other.def.Row)
+			return fmt.Errorf("write %s: the Def for %s has a History or a function of OnWrite, so write only through that one; "+
+				"if it is for another database or another test, give each Scope its own table.Schema", r.def.Name, other.def.Row)
 		}
 	}
 	return r.fault

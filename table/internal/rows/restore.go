@@ -70,7 +70,7 @@ func (t *Table) CheckHistory() error {
 // database has refused, row by row.
 func (s *restorer) storeAll(ctx context.Context, pending []*pendingRow) error {
 	size := rowsPerStep
-	if s.hook.Load() != nil {
+	if s.hooks.Load() != nil {
 		size = 1
 	}
 	var refused []*pendingRow
@@ -191,7 +191,7 @@ func finishAll(ctx context.Context, to *catalog, back ...*pendingRow) (err error
 		r := back[0].rows
 		var plain []rowDifference
 		for _, p := range back {
-			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.hook.Load() != nil || len(p.with) > 0 {
+			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.hooks.Load() != nil || len(p.with) > 0 {
 				break
 			}
 			plain = append(plain, rowDifference{p.id(), p.lost})

@@ -102,7 +102,7 @@ func (r *Rows) addDeletedWith(ctx context.Context, tx *sql.Tx, p *pendingRow, id
 			return err
 		}
 		owner := p
-		if t := r.def.Users.Tables.writerOf(e.Table, kept.Struct); t != nil {
+		if t := r.def.Registry.writerOf(e.Table, kept.Struct); t != nil {
 			owner = &pendingRow{keptRow: kept, rows: t.In(kept.Columns.text(t.scopeColumn)), isHidden: r.restrictions.Narrows(t.def.Name)}
 			owner.rows.user, owner.rows.restrictions = r.user, r.restrictions
 			p.with = append(p.with, owner)

@@ -25,8 +25,9 @@ type Rows struct {
 	ofUser       *visibility.Restrictions // the restrictions that Unnarrowed has removed
 	fault        error                    // of finding the user's role; each statement returns it
 
-	keeps   *catalog           // is nil unless rows are deleted so that they can be restored
-	checked map[reference]bool // the references that one write has found right, or nil
+	keeps    *catalog           // is nil unless rows are deleted so that they can be restored
+	checked  map[reference]bool // the references that one write has found right, or nil
+	reverted any                // the row of Revert, or nil
 }
 
 // In returns the rows of a scope. It ignores the scope of a table that has no column for it.

@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -19,8 +20,9 @@ type Access struct {
 	Reads   map[string]string
 	History bool
 
-	Users Users
-	Rules *visibility.Rules // is nil if the scope has no roles
+	Users    Users
+	Registry *Registry
+	Rules    *visibility.Rules // is nil if the scope has no roles
 }
 
 // checkAccess finds the slips with which a rule would not hold.
@@ -88,7 +90,7 @@ func (t *Table) addRule() error {
 // defineLogs defines the tables in which a history is kept, for the scope of this one. A row without a history is kept there too
 // if it is deleted with one that has.
 func (t *Table) defineLogs() (err error) {
-	if t.def.Users.Tables == nil {
+	if t.def.Users.Of == nil {
 		return nil
 	}
 	if t.history, err = New(Def{Row: reflect.TypeFor[historyEntry](), Name: "row_history", Alias: "h"}, t.scopeColumn, t.locale); err != nil {
@@ -96,4 +98,9 @@ func (t *Table) defineLogs() (err error) {
 	}
 	t.deleted, err = New(Def{Row: reflect.TypeFor[deletedEntry](), Name: "deleted_rows", Alias: "d"}, t.scopeColumn, t.locale)
 	return err
+}
+
+// hasLogs reports whether the scope of the table, or of the parent of these lines, can keep a history.
+func (t *Table) hasLogs() bool {
+	return cmp.Or(t.parent, t).deleted != nil
 }

@@ -140,7 +140,7 @@ func (rd *reader) text(ctx context.Context, r *Rows, c Column, value shown) stri
 
 // choice finds the row of a source with an id, and reports whether the viewer sees it now. The result has its detail.
 func (rd *reader) choice(ctx context.Context, r *Rows, source *Source, id string) (Choice, bool) {
-	key := reference{source, id}
+	key := reference{source: source, id: id}
 	if _, isKnown := rd.choices[key]; !isKnown && rd.err == nil && (r.scope != "" || !source.NeedsScope) {
 		q := source.query(lookupOf(r.scope, id))
 		q.Restrictions = r.restrictions

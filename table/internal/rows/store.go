@@ -9,9 +9,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 	"github.com/lockstep-go/lockstep/table/internal/storedfile"
 )
+
+var textNotInEnum = texts.New("This value is not offered. Choose another.")
 
 // cell is a value for the database, with the name of its column.
 type cell struct {
@@ -55,7 +59,7 @@ func (r *Rows) insertOwn(ctx context.Context, tx *sql.Tx, id string, row any, mo
 
 // update stores the columns in which a row differs from the stored one, and more cells.
 func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...cell) error {
-	ids, changed := []string{r.idOf(stored)}, slices.DeleteFunc(r.Changed(stored, row), Column.HasTagIDs)
+	ids, changed := []string{r.IDOf(stored)}, slices.DeleteFunc(r.Changed(stored, row), Column.HasTagIDs)
 	if len(changed)+len(more) == 0 {
 		return nil
 	}
@@ -77,10 +81,16 @@ func (r *Rows) update(ctx context.Context, tx *sql.Tx, stored, row any, more ...
 	})
 }
 
-// cellsOf cleans some columns of a row, checks their references, keeps their files, and returns their values. Tags have none.
+// cellsOf cleans some columns of a row, checks their values, keeps their files, and returns their values. Tags have none.
 func (r *Rows) cellsOf(ctx context.Context, tx *sql.Tx, row any, columns []Column) ([]cell, error) {
 	clean(row, columns)
+	if err := r.checkEnums(row, columns); err != nil {
+		return nil, err
+	}
 	if err := r.checkReferences(ctx, tx, row, columns); err != nil {
+		return nil, err
+	}
+	if err := r.checkNarrowed(ctx, tx, row, columns); err != nil {
 		return nil, err
 	}
 	var cells []cell
@@ -106,15 +116,26 @@ func (r *Rows) cellsOf(ctx context.Context, tx *sql.Tx, row any, columns []Colum
 	return cells, nil
 }
 
+func (r *Rows) checkEnums(row any, columns []Column) error {
+	for _, c := range columns {
+		values, field := r.def.Enums[c.Name], c.In(row)
+		if values != nil && !field.IsZero() && !slices.Contains(values, field.String()) && !r.isReverted(row, c) {
+			return actors.RejectField(c.Name, "unknown", r.locale.Say(textNotInEnum))
+		}
+	}
+	return nil
+}
+
 // reference is a row of a Source.
 type reference struct {
 	source *Source
 	id     string
+	within string // the id that the row has in Source.NarrowedColumn, if that is what was checked
 }
 
 func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns []Column) error {
 	for _, c := range columns {
-		to := reference{r.def.References[c.Name], c.In(row).String()}
+		to := reference{source: r.def.References[c.Name], id: c.In(row).String()}
 		if to.source == nil || c.HasTagIDs() || r.checked[to] {
 			continue
 		}
@@ -130,13 +151,13 @@ func (r *Rows) checkReferences(ctx context.Context, tx *sql.Tx, row any, columns
 func (r *Rows) checkUnchecked(ctx context.Context, tx *sql.Tx, c Column, ids []string, checked map[reference]bool) error {
 	source := r.def.References[c.Name]
 	unchecked := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id string) bool {
-		return id == "" || checked[reference{source, id}]
+		return id == "" || checked[reference{source: source, id: id}]
 	})
 	if err := source.checkAll(ctx, tx, r.restrictions, r.scope, c.Name, unchecked); err != nil {
 		return err
 	}
 	for _, id := range ids {
-		checked[reference{source, id}] = true
+		checked[reference{source: source, id: id}] = true
 	}
 	return nil
 }

@@ -31,6 +31,7 @@ type Def struct {
 
 	Name, Alias, Joins string
 	Enums              map[string][]string
+	Labels             map[string]string // SQL for fields with the tag db:"-", by their names in JSON
 	References         map[string]*Source
 	Lines              map[string]Def
 	Tags               map[string]TagTable
@@ -59,8 +60,9 @@ type Table struct {
 	selected  string            // the SQL of all columns, in their order
 	sorts     map[string]string // SQL, by the name in JSON
 
-	referenceColumns sync.Map // see emptyReference
-	hook             atomic.Pointer[Hook]
+	referenceColumns sync.Map               // see emptyReference
+	hooks            atomic.Pointer[[]Hook] // is nil or has at least one
+	addingHook       sync.Mutex
 	history, deleted *Table // are nil without Users
 }
 
@@ -69,7 +71,7 @@ func New(def Def, scopeColumn string, l *locale.Locale) (*Table, error) {
 	t := &Table{def: def, scopeColumn: scopeColumn, locale: l, dialect: csvfile.DialectOf(l), sorts: map[string]string{}}
 	steps := []func() error{
 		t.readColumns, t.findIDAndTitle, t.findLines, t.findTags, t.findSums, t.findFilters,
-		t.checkFileEdits, t.checkInputs, t.checkDef, t.checkAccess, t.defineLogs, t.addRule,
+		t.checkFileEdits, t.checkInputs, t.checkDef, t.checkNarrowing, t.checkAccess, t.defineLogs, t.addRule,
 	}
 	for _, step := range steps {
 		if err := step(); err != nil {
@@ -84,10 +86,10 @@ func New(def Def, scopeColumn string, l *locale.Locale) (*Table, error) {
 		}
 	}
 	t.selected = strings.Join(selected, ", ")
-	def.Users.Tables.add(t)
+	def.Registry.add(t)
 	for _, field := range t.lines {
 		field.table.parent = t
-		def.Users.Tables.add(field.table)
+		def.Registry.add(field.table)
 	}
 	return t, nil
 }
@@ -96,7 +98,7 @@ func (t *Table) readColumns() (err error) {
 	if t.def.Name == "" || !columnName.MatchString(t.def.Alias) {
 		return fmt.Errorf(`the Def needs a Name, and an Alias such as "p"; it has %q and %q`, t.def.Name, t.def.Alias)
 	}
-	if t.columns, err = columnsOf(t.def.Row); err != nil {
+	if t.columns, err = columnsOf(t.def.Row, t.def.Labels); err != nil {
 		return err
 	}
 	if t.IsExisting() {
@@ -267,7 +269,8 @@ func (t *Table) NewRow() any {
 	return reflect.New(t.def.Row).Interface()
 }
 
-func (t *Table) idOf(row any) string {
+// IDOf returns the id of a row.
+func (t *Table) IDOf(row any) string {
 	return t.id.In(row).String()
 }
 

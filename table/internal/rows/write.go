@@ -87,7 +87,7 @@ func (r *Rows) Update(ctx context.Context, tx *sql.Tx, id string, row any, chang
 	if len(r.Changed(stored, row))+len(r.changedLines(stored, row)) == 0 {
 		return nil
 	}
-	w := r.newWrite(Update, r.idOf(stored), stored, row)
+	w := r.newWrite(Update, r.IDOf(stored), stored, row)
 	maps.Copy(w.all.checked, r.checked) // see Revert
 	if err := w.checkEntered(ctx, tx, r, stored, r.Changed(stored, row)); err != nil {
 		return err
@@ -180,7 +180,7 @@ func (w *write) finish(ctx context.Context, tx *sql.Tx) error {
 
 // finishStored is finish for a row that SQL has written already.
 func (w *write) finishStored(ctx context.Context, tx *sql.Tx) error {
-	if w.all.hook.Load() == nil {
+	if w.all.hooks.Load() == nil {
 		return w.record(ctx, tx)
 	}
 	if err := w.reload(ctx, tx); err != nil {

@@ -82,7 +82,7 @@ func TestJobReplacesAUserWhomManyRowsName(t *testing.T) {
 	s.Exec(numbers+`INSERT INTO own_rows SELECT CAST(i AS text), $1, $2 FROM n`, s.idOfUser("ben"), id, 2*rowsPerErasure)
 	s.Exec(numbers+`INSERT INTO deleted_rows (id, created, table_name, row_id, user_id, deletion, title, content)
 		SELECT CAST(i AS text), 9e18, 'shifts', 'r', '', 'd', $1, $2 FROM n`,
-		`Ada "A."`, `{"title":{"text":"Ada \"A.\"","id":"`+id+`"}}`, 2*documentsPerErasure+1)
+		`Ada "A."`, `{"title":{"text":"Ada \"A.\"","id":"`+id+`"}}`, 201)
 
 	sitetest.Want(t, "deletion", tryOwnDeletion(ada, password), "")
 	sitetest.Want(t, "rows with her name", s.Count(`own_rows JOIN users u ON u.id = "Helper" WHERE u.name <> 'A former user'`), 0)

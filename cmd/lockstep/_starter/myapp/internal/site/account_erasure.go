@@ -8,34 +8,25 @@ package site
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table"
 )
 
-const (
-	rowsPerErasure      = 500
-	documentsPerErasure = 100 // a document of a history can have all lines of its row
-)
+const rowsPerErasure = 500
 
 // ErasedUser is the input of the jobs that follow the deletion of an account.
 type ErasedUser struct {
 	UserID      string `json:"user_id"`
 	Placeholder string `json:"placeholder,omitzero"` // the id of the user who takes their place
-	After       string `json:"after,omitzero"`       // the id of the last document that an earlier job has changed
 }
 
 var (
 	EraseUser        = actors.Job[ErasedUser]("erase_user")
 	EraseUserHistory = actors.Job[ErasedUser]("erase_user_history")
-
-	EraseNameInHistory     = actors.Job[ErasedUser]("erase_name_in_history")
-	EraseNameInDeletedRows = actors.Job[ErasedUser]("erase_name_in_deleted_rows")
 )
 
 func (a *App) erasureJobs() []actors.JobExecutor {
@@ -51,12 +42,6 @@ func (a *App) erasureJobs() []actors.JobExecutor {
 	return []actors.JobExecutor{
 		inTransaction(EraseUser, a.erasePartOfUser),
 		inTransaction(EraseUserHistory, a.erasePartOfHistory),
-		EraseNameInHistory.By(func(ctx context.Context, job actors.JobCall[ErasedUser]) error {
-			return a.eraseName(ctx, EraseNameInHistory, job.In, "row_history", "changes")
-		}),
-		EraseNameInDeletedRows.By(func(ctx context.Context, job actors.JobCall[ErasedUser]) error {
-			return a.eraseName(ctx, EraseNameInDeletedRows, job.In, "deleted_rows", "content")
-		}),
 	}
 }
 
@@ -67,60 +52,76 @@ func (a *App) continueErasure(ctx context.Context, job *actors.JobType[ErasedUse
 
 // erasePartOfUser gives some rows that name a closed account to its placeholder. If none are left, it deletes the user with their own rows.
 func (a *App) erasePartOfUser(ctx context.Context, tx *sql.Tx, user ErasedUser) error {
-	isDone, err := replacePartOfReferences(ctx, tx, user)
+	hasMore, err := replacePartOfReferences(ctx, tx, user)
+	if err == nil && !hasMore {
+		hasMore, err = a.replaceInPartOfDeletedRows(ctx, tx, user)
+	}
 	if err != nil {
 		return fmt.Errorf("replace the references to the user: %w", err)
 	}
-	if !isDone {
+	if hasMore {
 		return a.continueErasure(ctx, EraseUser, user)
 	}
 	if err := a.tables.Purge(ctx, tx, "users", user.UserID); err != nil {
 		return err
 	}
-	if err := EraseNameInHistory.Enqueue(ctx, a.rt, ErasedUser{UserID: user.UserID}); err != nil {
-		return err
-	}
-	return EraseNameInDeletedRows.Enqueue(ctx, a.rt, ErasedUser{UserID: user.Placeholder})
+	return a.tables.Relabel(ctx, DeletedUserName, user.UserID, user.Placeholder)
 }
 
-// replacePartOfReferences makes rows that name a user refer to a new, disabled one, and reports whether it has reached them all. Each
-// deleted user gets a placeholder of their own, because a row can name two of them in its tags. If no row names the user, it stores none.
-func replacePartOfReferences(ctx context.Context, tx *sql.Tx, user ErasedUser) (isDone bool, err error) {
+// storePlaceholder stores a disabled user, unless an earlier part has. Each deleted user gets a placeholder of their own, because a row can
+// name two of them in its tags. A user whom no row names gets none.
+func storePlaceholder(ctx context.Context, tx *sql.Tx, user ErasedUser) error {
+	const insert = `INSERT INTO users (id, email, name, disabled, created) VALUES ($1, $2, $3, true, $4) ON CONFLICT (id) DO NOTHING`
+	_, err := tx.ExecContext(ctx, insert, user.Placeholder, deletedUserEmail(), DeletedUserName, time.Now().Unix())
+	return err
+}
+
+// replacePartOfReferences makes some rows that name a user refer to the placeholder, and reports whether there are more.
+func replacePartOfReferences(ctx context.Context, tx *sql.Tx, user ErasedUser) (hasMore bool, err error) {
 	references, err := table.Referrers(ctx, tx, "users")
 	if err != nil {
 		return false, err
 	}
 	left := int64(rowsPerErasure) // for all tables together
-	replace := func(from, rowID, condition, change string, limit int64) (isDone bool, err error) {
-		findNone := `SELECT NOT EXISTS (SELECT 1 FROM ` + from + ` WHERE ` + condition + `)`
-		if err := tx.QueryRowContext(ctx, findNone, user.UserID).Scan(&isDone); err != nil || isDone || left <= 0 {
-			return isDone, err
-		}
-		const insert = `INSERT INTO users (id, email, name, disabled, created) VALUES ($1, $2, $3, true, $4) ON CONFLICT (id) DO NOTHING`
-		if _, err := tx.ExecContext(ctx, insert, user.Placeholder, deletedUserEmail(), DeletedUserName, time.Now().Unix()); err != nil {
-			return false, err
-		}
-		update := fmt.Sprintf(`UPDATE %s SET %s WHERE %s AND %s IN (SELECT %[4]s FROM %[1]s WHERE %[3]s LIMIT $3)`, from, change, condition, rowID)
-		result, err := tx.ExecContext(ctx, update, user.UserID, user.Placeholder, min(limit, left))
-		if err != nil {
-			return false, err
-		}
-		changed, err := result.RowsAffected()
-		if err != nil {
-			return false, err
-		}
-		left -= changed
-		err = tx.QueryRowContext(ctx, findNone, user.UserID).Scan(&isDone)
-		return isDone, err
-	}
 	for _, ref := range references {
-		if isDone, err := replace(ref.Table, ref.RowID, ref.Column+` = $1`, ref.Column+` = $2`, rowsPerErasure); err != nil || !isDone {
-			return false, err
+		findAny := `SELECT EXISTS (SELECT 1 FROM ` + ref.Table + ` WHERE ` + ref.Column + ` = $1)`
+		for {
+			if err := tx.QueryRowContext(ctx, findAny, user.UserID).Scan(&hasMore); err != nil || hasMore && left <= 0 {
+				return hasMore, err
+			}
+			if !hasMore {
+				break
+			}
+			changed, err := replaceReferences(ctx, tx, user, ref, left)
+			if err != nil || changed == 0 { // another transaction has changed those rows, so a job looks again
+				return true, err
+			}
+			left -= changed
 		}
 	}
-	// A row that others can still restore has its references in JSON.
-	const namesUser = `coalesce(owner, '') <> $1 AND content LIKE '%"' || $1 || '"%'`
-	return replace("deleted_rows", "id", namesUser, `content = replace(content, '"' || $1 || '"', '"' || $2 || '"')`, documentsPerErasure)
+	return false, nil
+}
+
+// replaceReferences changes rows up to a limit, and returns their number.
+func replaceReferences(ctx context.Context, tx *sql.Tx, user ErasedUser, ref table.Referrer, limit int64) (int64, error) {
+	if err := storePlaceholder(ctx, tx, user); err != nil {
+		return 0, err
+	}
+	const update = `UPDATE %[1]s SET %[2]s = $2 WHERE %[2]s = $1 AND %[3]s IN (SELECT %[3]s FROM %[1]s WHERE %[2]s = $1 LIMIT $3)`
+	result, err := tx.ExecContext(ctx, fmt.Sprintf(update, ref.Table, ref.Column, ref.RowID), user.UserID, user.Placeholder, limit)
+	if err != nil {
+		return 0, err
+	}
+	return result.RowsAffected()
+}
+
+// replaceInPartOfDeletedRows is replacePartOfReferences for the rows that others can still restore.
+func (a *App) replaceInPartOfDeletedRows(ctx context.Context, tx *sql.Tx, user ErasedUser) (hasMore bool, err error) {
+	count, hasMore, err := a.tables.ReplaceInDeleted(ctx, tx, user.UserID, user.Placeholder)
+	if err != nil || count == 0 {
+		return hasMore, err
+	}
+	return hasMore, storePlaceholder(ctx, tx, user)
 }
 
 // erasePartOfHistory deletes some of a user's own entries and deleted rows. Purge does not find these: their column owner is no foreign key.
@@ -141,41 +142,3 @@ func (a *App) erasePartOfHistory(ctx context.Context, tx *sql.Tx, user ErasedUse
 	return nil
 }
 
-// eraseName replaces a user's name in some JSON documents of package table, which has a reference as {"text":LABEL,"id":ID}. It searches
-// outside of a transaction, because no index finds these documents.
-func (a *App) eraseName(ctx context.Context, job *actors.JobType[ErasedUser], user ErasedUser, from, column string) error {
-	type document struct {
-		ID   string `db:"id"`
-		JSON string `db:"document"`
-	}
-	find := fmt.Sprintf(`SELECT id, %s AS document FROM %s WHERE id > $1 AND %[1]s LIKE $2 ORDER BY id LIMIT $3`, column, from)
-	idOfUser := `,"id":"` + user.UserID + `"`
-	found, err := table.ReadAll[document](ctx, a.db, find, user.After, "%"+idOfUser+"%", documentsPerErasure)
-	if err != nil || len(found) == 0 {
-		return err
-	}
-	name := regexp.MustCompile(`"text":"(?:[^"\\]|\\.)*"` + regexp.QuoteMeta(idOfUser))
-	update := fmt.Sprintf(`UPDATE %s SET %s = replace(%[2]s, $2, $3) WHERE id = $1`, from, column) // another user's job may change it too
-	return a.TransactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error {
-		for _, d := range found {
-			for _, named := range name.FindAllString(d.JSON, -1) {
-				if _, err := tx.ExecContext(ctx, update, d.ID, named, `"text":"`+DeletedUserName+`"`+idOfUser); err != nil {
-					return fmt.Errorf("erase a name in %s: %w", from, err)
-				}
-			}
-			if isDeletedRowNamedAfter(d.JSON, user.UserID) {
-				const rename = `UPDATE deleted_rows SET title = $2 WHERE id = $1 -- all teams`
-				if _, err := tx.ExecContext(ctx, rename, d.ID, DeletedUserName); err != nil {
-					return fmt.Errorf("erase the title of a deleted row: %w", err)
-				}
-			}
-		}
-		return a.continueErasure(ctx, job, ErasedUser{UserID: user.UserID, After: found[len(found)-1].ID})
-	})
-}
-
-// isDeletedRowNamedAfter reports whether a document is that of a deleted row whose title is a reference to a user.
-func isDeletedRowNamedAfter(document, userID string) bool {
-	var row struct{ Title struct{ ID string } }
-	return json.Unmarshal([]byte(document), &row) == nil && row.Title.ID == userID
-}
