@@ -26,7 +26,6 @@ const (
 // extension is a resource before and after it gets some fields.
 type extension struct {
 	*resource // with the new fields
-	earlier   *resource
 	fields    []*field
 	before    []file
 	after     []file
@@ -73,7 +72,7 @@ func (app *application) extend(request request) (extension, error) {
 	if err := app.checkRecord(definition, m.tables); err != nil {
 		return extension{}, fmt.Errorf("nothing has changed, because %w", err)
 	}
-	old, before, err := app.renderAgain(definition, m.tables, nil)
+	old, before, err := app.renderAgain(definition, m.tables)
 	if err != nil {
 		return extension{}, fmt.Errorf("correct %s: %w", definitionFile(definition.name), err)
 	}
@@ -81,8 +80,8 @@ func (app *application) extend(request request) (extension, error) {
 		return extension{}, err
 	}
 	definition.added = slices.Concat(definition.added, request.fields)
-	e := extension{earlier: old, before: before}
-	if e.resource, e.after, err = app.renderAgain(definition, m.tables, nil); err != nil {
+	e := extension{before: before}
+	if e.resource, e.after, err = app.renderAgain(definition, m.tables); err != nil {
 		return extension{}, err
 	}
 	e.fields = slices.DeleteFunc(e.allFields(), func(f *field) bool { return old.fieldLike(f) != nil })
@@ -103,6 +102,28 @@ func (app *application) extend(request request) (extension, error) {
 		e.indexes = file{m.nextFile(subject + "_indexes"), withoutLocks(indexes)}
 	}
 	return e, err
+}
+
+// renderAgain returns a resource that the application has, and its files as the generator writes them today.
+func (app *application) renderAgain(definition request, tables schema) (*resource, []file, error) {
+	r := app.resourceFor(definition, maps.Clone(tables))
+	r.isRecorded = true
+	if err := r.define(app, definition); err != nil {
+		return nil, nil, err
+	}
+	files, err := r.files()
+	return r, files, err
+}
+
+// sourcesOf returns the files that people edit, by their names in their folder.
+func sourcesOf(files []file) merge.Files {
+	sources := merge.Files{}
+	for _, f := range files {
+		if !templcode.IsGenerated(f.name) {
+			sources[path.Base(f.name)] = f.content
+		}
+	}
+	return sources
 }
 
 // migrations returns none if the new fields are all sums.
@@ -174,15 +195,14 @@ func (e extension) errorWithLines(problem error) error {
 		"Change your code and try again. Or repeat the command with --force, which writes all these lines, and leaves the rest to you", &lines, problem)
 }
 
-// recordFields returns the files of the record that change. The definition keeps the owner's comments.
+// recordFields returns the definition with the new fields. It keeps the owner's comments.
 func (app *application) recordFields(e extension) ([]file, error) {
 	definition, err := os.ReadFile(filepath.Join(app.folder, definitionFile(e.Many)))
 	if err != nil {
 		return nil, err
 	}
 	lines := strings.TrimRight(string(starter.WithUnixLines(definition)), "\n") + "\n" + definitionOf(e.fields)
-	archive, err := e.step().file()
-	return []file{archive, {definitionFile(e.Many), starter.WithLineEndsOf(definition, []byte(lines))}}, err
+	return []file{{definitionFile(e.Many), starter.WithLineEndsOf(definition, []byte(lines))}}, nil
 }
 
 // notesOnStoredRows says what the rows that exist have in each required field.

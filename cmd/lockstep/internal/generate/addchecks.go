@@ -23,6 +23,9 @@ func (app *application) definitionToExtend(resource name, tables schema) (reques
 			resource, definition.table, stepsByHand)
 	case exists && len(app.filesIn(folder)) == 0:
 		return request{}, fmt.Errorf("the code of %s is not in %s: move it back there, or add the field by hand", resource, folder)
+	case exists && !isDeclaredIn(app.folder, folder):
+		return request{}, fmt.Errorf("%s has no resource.New, so add the field by hand, or convert the feature first. %s\n  %s",
+			folder, howToConvert, definition.command())
 	case exists:
 		return definition, nil
 	case lines != nil:

@@ -88,6 +88,7 @@ func (app *application) readCode() error {
 			}
 		}
 	}
+	app.learnRowPages()
 	return nil
 }
 

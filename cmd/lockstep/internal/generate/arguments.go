@@ -42,7 +42,7 @@ func (a access) note(thing string) string {
 	case a.IsShared:
 		return "All signed-in users see and change the same " + thing + ". REGISTRATION says who can get an account."
 	case a.IsTeam:
-		return "Only the owners and members of a team see and change its " + thing + ". To admit another role, add it to MayRead."
+		return "Only the owners and members of a team see and change its " + thing + ". To admit another role, add it to the rights in the code."
 	case a.IsAdmin:
 		return "Only admins see and change the " + thing + `. To make a user an admin, run "go run . admin grant EMAIL".`
 	}
@@ -93,7 +93,7 @@ func parseArguments(args []string) (request, error) {
 	case r.isForced && !r.isAdding:
 		return r, errors.New("--force is only for --add: no other command changes your files")
 	case r.isAdding && (flags.NFlag() > 2 || flags.NFlag() > 1 && !r.isForced):
-		return r, errors.New("--add takes fields and no other flag: the resource keeps the flags of its first command, and cannot get more. " + stepsByHand)
+		return r, errors.New("--add takes fields and no other flag: the resource keeps the flags of its first command, and you add another by hand. " + stepsByHand)
 	case !lacksName && words[0] == "add" && r.singular == "":
 		return r, errors.New("add is a flag: write --add")
 	case r.isAdding && (lacksName || len(words) == 1):

@@ -34,6 +34,7 @@ var registrars = map[string]string{
 	"table.NewHistory":       "the actor type or live query",
 	"table.NewDeleted":       "the actor type or live query",
 	"table.NewChoices":       "the actor type or live query",
+	"table.NewFieldChoices":  "the actor type or live query",
 	"table.NewFilterChoices": "the actor type or live query",
 	"dashboard.Mount":        "the route GET",
 	"views.DefineForm":       "the form",
@@ -57,6 +58,9 @@ func (s source) claims() []claim {
 		return nil
 	}
 	var claims []claim
+	for _, d := range declarationsIn(s.syntax) {
+		claims = append(claims, d.claims()...)
+	}
 	constants := textsIn(s.syntax)
 	for node := range ast.Preorder(s.syntax) {
 		switch node := node.(type) {
@@ -86,10 +90,7 @@ func textsIn(syntax *ast.File) map[string]string {
 func registeredBy(call *ast.CallExpr, constants map[string]string) (what, text string) {
 	function, _, _ := strings.Cut(types.ExprString(call.Fun), "[")
 	method, isMethod := call.Fun.(*ast.SelectorExpr)
-	switch {
-	case function == "listRoutes": // serves a list that is also on other pages
-		return routerMethods["Get"], firstText(call.Args)
-	case registrars[function] == "" && isMethod && len(call.Args) > 1: // a route has a handler
+	if registrars[function] == "" && isMethod && len(call.Args) > 1 { // a route has a handler
 		return routerMethods[method.Sel.Name], cmp.Or(firstText(call.Args[:1]), constants[types.ExprString(call.Args[0])])
 	}
 	return registrars[function], firstText(call.Args)

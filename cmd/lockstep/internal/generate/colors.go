@@ -20,13 +20,8 @@ var plainColors = []string{"Blue", "Purple", "Gray"}
 // valuesPerLine is the size of an enum above which each color gets a line.
 const valuesPerLine = 6
 
-// HasBadge reports whether a cell shows an enum in its colors. A title has none, and only the facts of a row show its lines.
-func (f *field) HasBadge() bool {
-	if f.of.parent != nil {
-		return f.of.parent.HasFacts()
-	}
-	return slices.Contains(f.of.Listed(), f)
-}
+// HasBadge reports whether a cell shows an enum in its colors. A title has none.
+func (f *field) HasBadge() bool { return f.of.parent != nil || slices.Contains(f.of.Listed(), f) }
 
 // ColorsVariable returns the name of the colors of an enum.
 func (f *field) ColorsVariable() string { return f.expand("${variable}Colors") }

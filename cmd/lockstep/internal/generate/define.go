@@ -78,8 +78,7 @@ func (app *application) additionOf(r *resource) (addition, error) {
 	if err != nil {
 		return addition{}, err
 	}
-	record, err := app.newRecord(r, files)
-	return addition{files: files, record: record, feature: r.goPackage, path: r.wayTo(r.Path(), r.Many)}, err
+	return addition{files: files, record: app.newRecord(r), feature: r.goPackage, path: r.wayTo(r.Path(), r.Many)}, nil
 }
 
 func (r *resource) files() ([]file, error) {

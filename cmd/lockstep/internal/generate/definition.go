@@ -1,7 +1,6 @@
 package generate
 
-// This file writes the values that describe a resource to package table. Each item has a line of its own, so that a diff or a merge of
-// an added field touches no other.
+// This file writes the declaration of a resource. Each item has a line of its own, so that a merge of an added field touches no other.
 
 import (
 	"cmp"
@@ -41,36 +40,64 @@ func each[T, U any](all []T, code func(T) U) []U {
 	return pieces
 }
 
-// ownersComment explains sameOwner in the generated code. Without the tab, gofmt would turn its two apostrophes into a quotation mark.
-const ownersComment = "\t// A join compares the owners, because the live queries follow only one owner's rows. " +
-	"|| '' avoids a slower index on PostgreSQL.\n"
+// Area returns the code for whose the rows are.
+func (r *resource) Area() string {
+	if s := r.Scope(); s != nil {
+		return s.area
+	}
+	return "resource.SharedByAll"
+}
 
-// Def returns the resource's table.Def.
+// Def returns the resource.Def.
 func (r *resource) Def() string {
-	joins := each(r.References(), func(f *field) string {
-		return "`LEFT JOIN " + f.Target.from() + " " + f.Target.Alias + " ON " + f.joinCondition() + "`"
-	})
-	refersToOwned := slices.ContainsFunc(r.References(), func(f *field) bool { return f.Target.IsOwned() })
-	withVariable := func(f *field) string { return fmt.Sprintf("%q: %s", f.Column(), f.Variable()) }
+	right := "resource.SignedIn"
+	if r.IsTeam {
+		right = "site.ByRole{site.RoleOwner, site.RoleMember}"
+	} else if r.IsAdmin {
+		right = "resource.Admins"
+	}
+	return literal("resource.Def",
+		fmt.Sprintf("Singular: %q", r.One),
+		textIf(r.Many != r.TableName(), fmt.Sprintf("Plural: %q", r.Many)),
+		"Read: "+right, textIf(r.CanAdd(), "Add: "+right), "Change: "+right, "Delete: "+right,
+		"Table: "+r.tableDef(),
+	)
+}
+
+func (r *resource) tableDef() string {
 	return literal("table.Def",
 		fmt.Sprintf("Name: %q", r.TableName()),
 		fmt.Sprintf("Alias: %q", r.Alias()),
-		textIf(r.IsTeam && r.parent == nil, "Readers: MayRead"),
-		listField("Follows", "[]string", each(r.followed(), func(f *field) string { return strconv.Quote(string(f.Column())) })),
 		textIf(r.HasHistory, "History: true"),
 		r.existingField(),
-		textIf(refersToOwned, ownersComment)+listField("Joins", "[]string", joins),
-		listField("References", "table.References", each(r.References(), withVariable)),
+		listField("References", "table.References", each(r.References(), func(f *field) string { return fmt.Sprintf("%q: %s", f.Column(), f.source()) })),
 		textIf(r.treeParent() != "", fmt.Sprintf("Parent: %q", r.treeParent())),
-		listField("Enums", "table.Enums", each(r.Enums(), withVariable)),
-		listField("Lines", "table.Lines", each(r.Lines, func(l *resource) string { return fmt.Sprintf("%q: %s", l.Slice, l.OfLine("Rows")) })),
+		listField("Enums", "table.Enums", each(r.Enums(), func(f *field) string { return fmt.Sprintf("%q: %s", f.Column(), f.Variable()) })),
+		listField("Lines", "table.Lines", each(r.Lines, func(l *resource) string {
+			return fmt.Sprintf("%q: table.NewLines[%s](%q, %s)", l.Slice, l.RowType(), l.ParentColumn(), l.tableDef())
+		})),
 		listField("Tags", "table.Tags", each(r.Tags(), (*field).tagTable)),
 	)
 }
 
-// followed returns the references of --under whose rows decide who sees a row.
-func (r *resource) followed() []*field {
-	return slices.DeleteFunc(r.Under(), func(f *field) bool { return !r.IsTeam || f.Target.Table == r.TableName() })
+// Pages returns the resource.Pages.
+func (r *resource) Pages() string {
+	initial := each(r.Fields, func(f *field) string { return textIf(f.initial() != "", f.Name.Exported()+": "+f.initial()) })
+	parts := slices.Concat(
+		[]string{`resource.Menu("table")`, textIf(r.HasPage, "resource.RowPage"), textIf(r.CanAdd(), "resource.Import"), "resource.Export"},
+		each(r.Under(), (*field).underPart),
+		each(r.Lines, func(l *resource) string {
+			return fmt.Sprintf("resource.Lines(%q, %q, %s)", l.Slice.Label(), l.Slice, l.OfLine("Cells"))
+		}),
+	)
+	return literal("resource.Pages[Row]",
+		"Cells: cells",
+		"Fields: fields",
+		textIf(r.HiddenTitle() != nil, "Title: titleOf"),
+		textIf(r.One.hasInitialism() || r.Many.hasInitialism(), fmt.Sprintf("Texts: resource.Texts{One: %q, Many: %q}", r.One.Words(), r.Many.Words())),
+		textIf(strings.Join(initial, "") != "", "NewRow: "+literal("Row", initial...)),
+		"With: "+literal("[]resource.Part", parts...),
+	)
 }
 
 // existingField returns the field Existing of the Def, or "".
@@ -87,19 +114,22 @@ func (r *resource) existingField() string {
 	)
 }
 
-// ChoiceType returns the type of the labels that the field offers.
-func (f *field) ChoiceType() string {
+// choiceType returns the type of the labels that the field offers.
+func (f *field) choiceType() string {
 	return cmp.Or(textIf(f.IsTags(), "string"), f.Target.LabelType())
 }
 
-// Source returns the table.Source of a reference or of tags. The live queries of the resource follow its tables too.
-func (f *field) Source() string {
+// membersItems are those of the starter's resource.Members.
+const membersItems = `Table: "users", Label: "name"`
+
+// source returns the table.Source of a reference or of tags. The live queries of the resource follow its tables too.
+func (f *field) source() string {
 	t, own := f.Target, f.of.Scope()
-	label := strconv.Quote(t.Label(""))
+	label := strconv.Quote(t.Label())
 	if f.IsTags() {
-		label = strconv.Quote(t.text(""))
+		label = strconv.Quote(t.text())
 	} else if strings.Contains(label, `\"`) {
-		label = "`" + t.Label("") + "`"
+		label = "`" + t.Label() + "`"
 	}
 	reads := map[string]string{}
 	for _, table := range t.reads() {
@@ -110,49 +140,27 @@ func (f *field) Source() string {
 	}
 	items := []string{fmt.Sprintf("Table: %q", t.Table), "Label: " + label}
 	if t.parent != nil {
-		items = append(items, fmt.Sprintf("Parent: %q", t.parent.text("")))
+		items = append(items, fmt.Sprintf("Parent: %q", t.parent.text()))
 	}
 	switch {
 	case t.existing != nil:
 		items = append(items, fmt.Sprintf("KeyColumn: %q", t.existing.referred.Name), "Key: "+keyTypeOf(t.existing.referred))
+	case f.IsMember() && strings.Join(items, ", ") == membersItems:
+		return "resource.Members"
 	case f.IsMember():
-		items = append(items, `Detail: "email"`, `Where: "id IN (SELECT user_id FROM memberships WHERE team_id = ?)"`)
+		items = append(items, "Detail: resource.Members.Detail", "Where: resource.Members.Where")
 		reads["memberships"] = own.Column
 	case t.Scope != own:
 		items = append(items, "IsShared: true")
 	}
-	return literal("table.Source", append(items, mapField("Reads", reads))...)
-}
-
-// guarded is the variable of a live query or a form, with the code for its right.
-type guarded struct{ Name, May string }
-
-// Queries returns the resource's live queries. Only the dialogs that change a row have comboboxes.
-func (r *resource) Queries() []guarded {
-	may := r.Right().InScope
-	queries := []guarded{{"List", may.Read}, {"One", may.Read}}
-	if r.HasHistory {
-		queries = append(queries, guarded{"History", may.Read}, guarded{"Deleted", may.Delete})
+	if f.Page != nil && f.of.IsTeam && t.Table != f.of.TableName() { // the rows of a tree do not follow their parents
+		items = append(items, "Follows: true")
 	}
-	if r.HasFilterChoices() {
-		queries = append(queries, guarded{"FilterChoices", may.Read})
+	if other, column := f.narrowing(); other != nil {
+		items = append(items, fmt.Sprintf("NarrowedBy: %q", other.Column())+textIf(column != string(other.Column()), fmt.Sprintf(", NarrowedColumn: %q", column)))
 	}
-	for _, f := range r.allReferences() {
-		queries = append(queries, guarded{f.Variable(), may.Change})
+	if len(reads) > 0 || t.existing != nil {
+		return literal("table.Source", append(items, mapField("Reads", reads))...)
 	}
-	return queries
-}
-
-// Forms returns the resource's forms.
-func (r *resource) Forms() []guarded {
-	may := r.Right().OfForms
-	var forms []guarded
-	if r.CanAdd() {
-		forms = append(forms, guarded{"Add", may.Change})
-	}
-	forms = append(forms, guarded{"Edit", may.Change}, guarded{"Delete", may.Delete})
-	if r.HasHistory {
-		forms = append(forms, guarded{"Restore", may.Delete})
-	}
-	return forms
+	return "table.Source{" + strings.Join(items, ", ") + "}"
 }

@@ -104,9 +104,6 @@ func (r *resource) adoptColumn(c *catalog.Column, isAssigned bool) *field {
 	}
 	f.stored.label = labelOf(words) + textIf(c.Type == catalog.Instant, " (UTC)")
 	r.addNamed(f)
-	if isReference {
-		f.Target.Alias = r.freeAlias(string(f.Name[:1]))
-	}
 	return f
 }
 
@@ -116,7 +113,7 @@ func (f *field) adaptKind() {
 	kindName := kindsOfTypes[c.Type]
 	switch {
 	case kindName == "", c.Type == catalog.Enum && f.stored.isReadOnly, c.HasOwnFormat && c.Type != catalog.Instant:
-		f.stored.expression = "CAST(" + f.Qualified() + " AS text)"
+		f.stored.expression = "CAST(" + f.qualified() + " AS text)"
 		kindName = "string"
 	case c.Type == catalog.Text && isLongText(c) && !f.stored.isReadOnly:
 		kindName = "text"
@@ -127,7 +124,7 @@ func (f *field) adaptKind() {
 	f.kind.isWide = kindName == "text"
 	mayBeNumber := c.Type == catalog.Instant && !f.of.Existing.db.IsPostgres // which a day cannot be compared with
 	if f.stored.isReadOnly || len(f.Values) > maxTabs || mayBeNumber {
-		f.kind.filter = ""
+		f.kind.filter = noFilter
 	}
 	switch constant, _ := c.Constant(); {
 	case c.Type == catalog.Decimal:
@@ -197,7 +194,7 @@ func (r *resource) chooseListed() {
 	}
 	for _, f := range r.fieldsWhere(func(f *field) bool { return f.stored.isUnlisted }) {
 		if f.kind.order = nil; !f.HasTabs() {
-			f.kind.filter = ""
+			f.kind.filter = noFilter
 		}
 	}
 }
@@ -232,7 +229,7 @@ func (f *field) storedDeclaration() string {
 	if f.IsReference() {
 		idTags := fieldtag(written, filter) + label
 		labelTags := fmt.Sprintf(`fieldtag:%q%s form:"server"`, joinWords(title, shown), ownLabel)
-		return declare(f.Column(), "string", dbTagOf(c), idTags) + "\n" + declare(f.Name, "string", f.Target.Label(f.Target.Alias+"."), labelTags)
+		return declare(f.Column(), "string", dbTagOf(c), idTags) + "\n" + declare(f.Name, "string", "-", labelTags)
 	}
 	goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
 	formTags := f.kind.tags
@@ -308,8 +305,6 @@ func (f *field) storedChecks() []string {
 		add(fmt.Sprintf("value.FitsBits(%s, %d)", in, c.Bits), "range", "Enter a number from "+grouped(-1<<(c.Bits-1))+" to "+grouped(1<<(c.Bits-1)-1)+".")
 	case c.Type == catalog.Float && c.Bits < 64:
 		add(fmt.Sprintf("%s == nil || max(*%[1]s, -*%[1]s) <= %.1e", in, math.MaxFloat32), "range", "Enter a number with at most 38 digits before its decimals.")
-	case c.Type == catalog.Enum:
-		add(fmt.Sprintf(`%s == "" || slices.Contains(%s, %[1]s)`, in, f.Variable()), "unknown", "Choose one of the values.")
 	case c.Type == catalog.Decimal && c.Precision > 0:
 		decimals := "none"
 		if c.Scale > 0 {
@@ -391,12 +386,4 @@ func (f *field) initial() string {
 		return "new(" + constant + ")"
 	}
 	return ""
-}
-
-// from returns the table for a JOIN.
-func (t target) from() string {
-	if t.existing == nil {
-		return string(t.Table)
-	}
-	return catalog.Quote(string(t.Table))
 }

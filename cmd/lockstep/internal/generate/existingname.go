@@ -22,6 +22,7 @@ const (
 var (
 	anyWordBoundary = regexp.MustCompile(`([\p{Ll}\d])(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll}{2})`)
 	identifierName  = regexp.MustCompile(`^[\pL_][\pL\d_]*$`)
+	plainWord       = regexp.MustCompile(`^[\pL_][\pL\d_:.,]*$`)
 	secretName      = regexp.MustCompile(`passw(or)?d|secret|(^|_)(pass|pwd?|passphrase|tokens?|hash|hashed|digest|salt|t?otp|credentials?|(api|private|access|session)_?key)(_|$)`)
 	automaticName   = regexp.MustCompile(`(^|_)(created?|creation|inserted|updated?|modified|changed)(_|$)`)
 	longTextName    = regexp.MustCompile(`(^|_)(description|notes?|body|comments?|bio|content|summary|message|remarks?)$`)
@@ -91,10 +92,10 @@ func closestName(typed string, names []string) string {
 }
 
 func forShell(word string) string {
-	if identifierName.MatchString(word) {
+	if plainWord.MatchString(word) {
 		return word
 	}
-	return "'" + word + "'"
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
 // isSecret reports whether the name of a column suggests that users should not see it.
@@ -175,19 +176,18 @@ func (r *resource) targetOf(referred *catalog.Column) *existingTarget {
 }
 
 // label is target.Label. It is never empty for a column that may be, because a combobox does not offer a row without a label.
-func (t *existingTarget) label(prefix string) string {
-	id := "CAST(" + prefix + catalog.Quote(t.referred.Name) + " AS text)"
+func (t *existingTarget) label() string {
+	id := "CAST(" + catalog.Quote(t.referred.Name) + " AS text)"
 	switch {
 	case t.parent != nil:
-		outer := cmp.Or(prefix, catalog.Quote(t.referred.Table.Name)+".")
-		return fmt.Sprintf("concat_ws(' · ', %s, (SELECT %s FROM %s parent WHERE parent.%s = %s%s))", id, joinedNames(t.parent.naming, "parent."),
-			catalog.Quote(t.parent.referred.Table.Name), catalog.Quote(t.parent.referred.Name), outer, catalog.Quote(t.via.Name))
+		return fmt.Sprintf("concat_ws(' · ', %s, (SELECT %s FROM %s parent WHERE parent.%s = %s.%s))", id, joinedNames(t.parent.naming, "parent."),
+			catalog.Quote(t.parent.referred.Table.Name), catalog.Quote(t.parent.referred.Name), catalog.Quote(t.referred.Table.Name), catalog.Quote(t.via.Name))
 	case t.naming == nil:
 		return id
 	case !slices.ContainsFunc(t.naming, func(c *catalog.Column) bool { return c.IsNotNull && !c.HasDefault() }):
-		return "coalesce(nullif(" + joinedNames(t.naming, prefix) + ", ''), " + id + ")"
+		return "coalesce(nullif(" + joinedNames(t.naming, "") + ", ''), " + id + ")"
 	}
-	return joinedNames(t.naming, prefix)
+	return joinedNames(t.naming, "")
 }
 
 // reads is target.reads.

@@ -109,7 +109,7 @@ func (f *field) isPointer() bool {
 
 // IsFilter reports whether the list can be filtered by the field. The filter of a unique reference would find one row.
 func (f *field) IsFilter() bool {
-	return f.kind.filter != "" && f.of.parent == nil && (!f.IsReference() || !f.IsUnique)
+	return f.kind.filter != noFilter && f.of.parent == nil && (!f.IsReference() || !f.IsUnique)
 }
 
 // HasTabs reports whether the list has a tab for each value of the field.
@@ -137,12 +137,9 @@ func (f *field) Column() name {
 	return f.Name
 }
 
-// Qualified returns the column with the alias of its table.
-func (f *field) Qualified() string {
-	if f.stored != nil {
-		return f.of.Alias() + "." + catalog.Quote(f.stored.column.Name)
-	}
-	return f.of.Alias() + "." + string(f.Column())
+// qualified returns the column of a table that exists with its alias.
+func (f *field) qualified() string {
+	return f.of.Alias() + "." + catalog.Quote(f.stored.column.Name)
 }
 
 // Label returns what users read for the field.

@@ -28,10 +28,10 @@ func (f *field) expand(piece string) string {
 			return f.goName()
 		case "target": // categories
 			return string(f.Target.Table)
-		case "values": // categoryChoices
+		case "values": // statusValues
 			return f.Variable()
-		case "choices": // categoryChoices.In(team)
-			return f.choices()
+		case "name": // category
+			return string(f.Name)
 		case "head": // "Category", "category"
 			return f.Head()
 		case "label": // "Category"
@@ -41,8 +41,6 @@ func (f *field) expand(piece string) string {
 				return fmt.Sprintf("%q, line.Name(%q)", f.Label(), f.Column())
 			}
 			return fmt.Sprintf("%q, %q", f.Label(), f.Column())
-		case "file":
-			return f.fileAddress()
 		case "required":
 			return textIf(!f.IsOptional, ", ui.Required")
 		case "checked": // what a select or a checkbox sends
@@ -110,8 +108,8 @@ func (f *field) Declaration() string {
 	t := f.Target
 	idTags := fieldtag(textIf(f.IsOptional || f.IsAdded, "null"), textIf(f.IsFilter(), "filter")) + fmt.Sprintf(" label:%q", f.Label())
 	return declare(f.Column(), f.kind.goType, string(f.Column()), idTags) + "\n" +
-		declare(f.Name, t.optionalLabelType(), f.shownLabel(), shown+` form:"server"`) +
-		textIf(f.hasSeenField(), "\n"+declare(f.seenName(), "string", t.Alias+".id", `form:"server"`)+` // "" if the viewer cannot see that row`)
+		declare(f.Name, t.optionalLabelType(), "-", shown+` form:"server"`) +
+		textIf(f.hasSeenField(), "\n"+declare(f.seenName(), "string", string(f.Name)+"_row.id", `form:"server"`)+` // "" if the viewer cannot see that row`)
 }
 
 func declare(field name, goType, db, tags string) string {
@@ -170,18 +168,10 @@ func (f *field) Head() string {
 // Cell returns the field's column in the list, or "".
 func (f *field) Cell() string {
 	if f.stored != nil && f.stored.isUnlisted {
-		return textIf(f.of.HasPage && f.code().cell != "", "if c.IsFacts {\n"+f.expand(f.code().cell)+"\n}")
+		return textIf(f.code().cell != "", "if c.IsFacts {\n"+f.expand(f.code().cell)+"\n}")
 	}
-	if f.Page != nil {
-		link := f.of.inTeam("team", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "row.$Field")
-		cell := "@c.Link($head, value.Reference(row.$Field, row.$Name), " + link + ")"
-		if f.mayBeHidden() {
-			cell = f.referenceCell(link)
-		}
-		return f.expand("if " + f.Column().Local() + " == \"\" {\n" + cell + "\n}")
-	}
-	if f.mayBeHidden() {
-		return f.expand(f.referenceCell(`""`))
+	if f.hasSeenField() {
+		return f.expand(`@c.Reference($label, "$name", row.$Field, ` + f.SeenLabel() + ")")
 	}
 	return f.expand(cmp.Or(f.code().cell, textIf(f.of.parent != nil, "@c.Text($head, row.$Name)")))
 }
@@ -196,13 +186,5 @@ func (f *field) Input() string {
 		textIf(f.isSummed, ", ui.Summed") + ")"
 }
 
-// Variable returns the name of the values of an enum or a bool, or of the choices of a reference.
-func (f *field) Variable() string { return f.expand(f.kind.values) }
-
-// Filter returns the control that filters the list by the field. The page of the row to which a reference of --under leads needs none.
-func (f *field) Filter() string {
-	if f.Page != nil {
-		return f.expand("if f.$Field == \"\" {\n" + f.kind.filter + "\n}")
-	}
-	return f.expand(f.kind.filter)
-}
+// Variable returns the name of the values of an enum.
+func (f *field) Variable() string { return f.expand("${variable}Values") }

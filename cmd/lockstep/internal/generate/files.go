@@ -31,8 +31,7 @@ func withMigrationsLast(files []file) []file {
 	return append(code, migrations...)
 }
 
-// write creates files, and then replaces others. It creates one of those that is missing, and removes one that has no content.
-// After an error, the folder is as it was.
+// write creates files, and then replaces others. It creates one of those that is missing. After an error, the folder is as it was.
 func write(folder string, created []file, replaced ...file) (err error) {
 	var done creations
 	defer func() {
@@ -41,7 +40,6 @@ func write(folder string, created []file, replaced ...file) (err error) {
 		}
 	}()
 	var originals []file
-	var removed []string
 	for _, f := range replaced {
 		original, err := done.createBeside(filepath.Join(folder, f.name), f.content)
 		if errors.Is(err, fs.ErrNotExist) {
@@ -51,9 +49,7 @@ func write(folder string, created []file, replaced ...file) (err error) {
 		if err != nil {
 			return err
 		}
-		if originals = append(originals, original); f.content == nil {
-			removed = append(removed, original.name)
-		}
+		originals = append(originals, original)
 	}
 	for _, f := range created {
 		if err := done.create(filepath.Join(folder, f.name), f.content, 0o666); err != nil {
@@ -61,12 +57,8 @@ func write(folder string, created []file, replaced ...file) (err error) {
 		}
 	}
 	for i, original := range originals {
-		err := os.Rename(original.name+".new", original.name)
-		if err == nil && slices.Contains(removed, original.name) {
-			err = os.Remove(original.name)
-		}
-		if err != nil {
-			return errors.Join(err, restore(originals[:i+1]))
+		if err := os.Rename(original.name+".new", original.name); err != nil {
+			return errors.Join(err, restore(originals[:i]))
 		}
 	}
 	return nil

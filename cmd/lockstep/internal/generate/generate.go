@@ -8,11 +8,11 @@
 // templates in memory, and compares what they register and use with what the application has. Only then does it write.
 // The first command with --team also copies the files of teams (teams.go). With --table, it also reads a database (existing.go).
 //
-// Each resource (define.go) gets a record (record.go). From that, --add (add.go) and "lockstep update" (repair.go) render it again.
-// Package merge carries the difference into the files as their owner has them by then.
+// Each resource (define.go) gets a record (record.go). From that, --add (add.go) renders it without and with the new fields. Package merge
+// carries the difference into the files as their owner has them by then.
 //
-// Each feature gets a package of its own below features (package.go), and a line in main.go (features.go). Its code uses package table,
-// and the starter's packages site, ui and value. docs/reference/generate.md describes the result.
+// Each feature gets a package of its own below features (package.go), and a line in main.go (features.go). The code of a resource only declares
+// its table to the starter's package resource (definition.go). docs/reference/generate.md describes the result.
 package generate
 
 import (
@@ -58,7 +58,7 @@ flags:
 type addition struct {
 	files   []file
 	changed []file // of the application, with their new contents
-	record  []file // of a resource; one without content is removed
+	record  []file // of a resource
 	feature goPackage
 	path    string   // of its page
 	notes   []string // what the command has decided, such as who gets access

@@ -38,28 +38,10 @@ func (f *field) SeenLabel() string {
 	return f.expand("value.Format(row.$Name)")
 }
 
-// referenceCell returns the column of a reference that may be hidden. link is the code for the address of its row.
-func (f *field) referenceCell(link string) string {
-	return "@c.Reference($head, row.$Field, " + f.SeenLabel() + ", " + link + ")"
-}
-
 // HiddenTitle returns the title if it is a reference that may be hidden, and otherwise nil.
 func (r *resource) HiddenTitle() *field {
 	if title := r.Title(); title.mayBeHidden() {
 		return title
 	}
 	return nil
-}
-
-// RowTitle returns the code for the title of the variable row.
-func (r *resource) RowTitle() string {
-	if r.HiddenTitle() != nil {
-		return "titleOf(row)"
-	}
-	return "Rows.Title(row)"
-}
-
-// WhyMissing returns the explanation on a page that does not find its row.
-func (r *resource) WhyMissing() string {
-	return "It may have been deleted" + textIf(r.IsTeam, ", or your role may not see it") + "."
 }

@@ -21,8 +21,7 @@ type kind struct {
 	order           *order // nil if the list cannot be sorted by it
 	unique          string // the SQL of what must differ; "" if it cannot be unique
 
-	values string // the variable with the possible values
-	filter string // the control that filters the list by it, or ""
+	filter filter
 
 	required code
 	optional code // what differs if the field ends with ?
@@ -39,6 +38,16 @@ const (
 	emptyText   emptiness = iota // "" in Go and in SQL
 	nullText                     // "" in Go, and NULL
 	nullPointer                  // a nil pointer, and NULL, because zero is a real value
+)
+
+// filter is the control with which package resource filters a list by a field.
+type filter int
+
+const (
+	noFilter filter = iota
+	tabsFilter
+	selectFilter
+	daysFilter
 )
 
 // code is what a field adds to Validate, to the list and to the dialog.
@@ -65,10 +74,6 @@ const (
 	formattedCell = `@c.Text($head, value.Format(row.$Name))`
 	numberCell    = `@c.Number($head, value.Format(row.$Name))`
 	linkCell      = `@c.Link($head, string(row.$Name), row.$Name.Href())`
-
-	tabsFilter   = `@ui.FilterTabs(list, $label, "$column", $values)`
-	selectFilter = `@ui.FilterSelect(list, $label, "$column", FilterChoices.In(f.Scope, "$column"))`
-	daysFilter   = `@ui.FilterDays(list, $label, "$column")`
 )
 
 var kinds = []kind{
@@ -136,7 +141,7 @@ var kinds = []kind{
 	},
 	{
 		name: "bool", otherwise: "boolean checkbox", goType: "bool", sqlType: "boolean", empty: nullPointer,
-		sqlRest: "CHECK ($column IN (false, true))", order: byValue, values: "ui.YesOrNo", filter: tabsFilter,
+		sqlRest: "CHECK ($column IN (false, true))", order: byValue, filter: tabsFilter,
 		required: code{cell: "@c.Cell($head) {\n\t\t@ui.YesNo(row.$Name)\n\t}", input: `@ui.CheckField($input, row.$Field`},
 		optional: code{cell: formattedCell, input: `@ui.YesNoField($input, row.$Field`},
 		sample:   sample{"$checked", "true", "true"},
@@ -164,32 +169,31 @@ var kinds = []kind{
 	},
 	{
 		name: "enum", otherwise: "select choice", parse: (*field).parseValues, goType: "string", sqlType: "text",
-		order: byPosition, values: "${variable}Values", filter: tabsFilter,
+		order: byPosition, filter: tabsFilter,
 		required: code{
-			check: `slices.Contains($values, in.$Field), "unknown", "Choose the $words."`,
+			check: `in.$Field != "", "missing", "Choose the $words."`,
 			cell:  "@c.Cell($head) {\n\t\t@${variable}Colors.Badge(row.$Name)\n\t}",
 			input: `@ui.SelectField($input, row.$Field, $values$required`,
 		},
-		optional: code{check: `in.$Field == "" || slices.Contains($values, in.$Field), "unknown", "Choose the $words."`},
-		sample:   textSample("$second"),
-		fixture:  textSample("$first"),
+		sample:  textSample("$second"),
+		fixture: textSample("$first"),
 	},
 	{
 		name: "references", otherwise: "ref belongs_to fk", parse: (*field).parseTarget, goType: "string", sqlType: "text", empty: nullText,
-		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", values: "${variable}Choices", filter: selectFilter, isWide: true,
+		sqlRest: "REFERENCES $target", order: byLabel, unique: "$column", filter: selectFilter, isWide: true,
 		required: code{
 			check: `in.$Field != "", "missing", "Choose the $words."`,
-			cell:  `@c.Text($head, value.Reference(row.$Field, row.$Name))`,
-			input: `@ui.ReferenceField($input, row.$Field, $choices$required`,
+			cell:  `@c.Reference($label, "$name", row.$Field, row.$Name)`,
+			input: `@f.Reference($input, row.$Field, row.$Name$required`,
 		},
 	},
 	{
 		name: tagsKind, otherwise: "tag many many_to_many many-to-many has_many multiselect", parse: (*field).parseTags,
-		values: "${variable}Choices", filter: selectFilter,
+		filter: selectFilter,
 		required: code{
 			check: `len(in.$Field) >= 1 && len(in.$Field) <= 100, "count", "Choose 1 to 100 $words."`,
 			cell:  `@c.Tags($label, row.$Name)`,
-			input: `@ui.TagsField($input, row.$Field, row.$Name, $choices$required`,
+			input: `@f.Tags($input, row.$Field, row.$Name$required`,
 		},
 		optional: code{check: `len(in.$Field) <= 100, "count", "Choose at most 100 $words."`},
 	},
@@ -202,8 +206,8 @@ var kinds = []kind{
 		empty: nullText, sqlRest: "REFERENCES stored_files",
 		required: code{
 			check: `in.$Field.Key != "", "missing", "Choose a file."`,
-			cell:  `@c.File($label, row.$Field, $file)`,
-			input: `@ui.FileField($input, row.$Field, $file, Rows.FileLimit("$column")$required`,
+			cell:  `@c.File($label, "$column", row.$Field)`,
+			input: `@f.File($input, row.$Field$required`,
 		},
 		fixture: sample{SQL: "NULL"},
 	},

@@ -12,9 +12,8 @@ import (
 // lineColumns are those that a line has besides standardColumns and the id of its parent.
 var lineColumns = []string{"position"}
 
-// takenByResources are the names that a line cannot have in Go, because each resource has such a type or variable, or liveTable.
-var takenByResources = strings.Fields(`Row Rows List One Filter Add Edit Delete MayUse MayRead MayChange MayDelete History Deleted Restore
-	FilterChoices Feature Live`)
+// takenByResources are the names that a line cannot have in Go, because each resource has such a type or variable.
+var takenByResources = []string{"Row", "Rows", "Resource", "Feature"}
 
 // cutLines separates lines.price:money into lines and price:money. It reports whether the field's name has a dot.
 func cutLines(typed string) (slice, field string, found bool) {
@@ -81,7 +80,7 @@ func (r *resource) RowType() string {
 	return r.lineName().Exported()
 }
 
-// OfLine returns the name of something that belongs to these lines: lineRows.
+// OfLine returns the name of something that belongs to these lines: lineCells.
 func (r *resource) OfLine(thing string) string { return r.lineName().Local() + thing }
 
 func (r *resource) lineName() name {

@@ -12,7 +12,10 @@ func (r *resource) notesOnFields(fields []*field) []string {
 	references := slices.DeleteFunc(slices.Clone(fields), func(f *field) bool { return !f.HasChoices() })
 	for _, f := range references {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
-		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.Offer().note))
+		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.offered()))
+		if other, _ := f.narrowing(); other != nil {
+			notes = append(notes, fmt.Sprintf("  It accepts only those of the row's %s. To accept any, remove NarrowedBy.", other.Name.Words()))
+		}
 	}
 	if !r.IsTeam && r.tables.hasTeams() {
 		notes = append(notes, "Without --team, these rows belong to no team.")
@@ -71,5 +74,5 @@ func (r *resource) notesOnTablesWithoutKey(references []*field) []string {
 	if notes == nil {
 		return nil
 	}
-	return append(notes, `  Lockstep's docs/reference/generate.md has the steps, under "Tables without a key".`)
+	return append(notes, `  Lockstep's docs/reference/table.md has the steps, under "Tables without a key".`)
 }

@@ -29,10 +29,12 @@ var namesInTests = strings.Fields("fmt http url strings testing webtest site sit
 
 // packageFor returns the package of a resource or an actor. Its name has no underscores, to which the go command gives a meaning in
 // the name of a file, as in time_windows.go.
-func (app *application) packageFor(feature name) goPackage {
+func (app *application) packageFor(feature name) goPackage { return packageNamed(app.module, feature) }
+
+func packageNamed(modulePath string, feature name) goPackage {
 	plain := strings.ReplaceAll(string(feature), "_", "")
 	isDevice := module.CheckImportPath(plain) != nil // of Windows, such as aux
-	return goPackage{app.module, plain + textIf(token.IsKeyword(plain) || specialPackage.MatchString(plain) || isDevice, evasion)}
+	return goPackage{modulePath, plain + textIf(token.IsKeyword(plain) || specialPackage.MatchString(plain) || isDevice, evasion)}
 }
 
 func (p goPackage) folder() string     { return path.Join(featuresFolder, p.Package) }

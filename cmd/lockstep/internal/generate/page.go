@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -12,9 +11,6 @@ import (
 type parentPage struct {
 	One, Many name
 }
-
-// IDParameter returns the name of a row's id in the routes.
-func (p parentPage) IDParameter() string { return string(p.One) + "_id" }
 
 // placeUnder follows one flag --under.
 func (r *resource) placeUnder(app *application, typed name) error {
@@ -51,7 +47,7 @@ func (r *resource) placeUnder(app *application, typed name) error {
 		return fmt.Errorf("the rows of %s have no page with the id in %s: give that table a screen with --page first", table, f.stored.column.Name)
 	}
 	if f.Page == nil {
-		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page, or add it as \"Pages and tabs\" in docs/reference/generate.md says", table)
+		return fmt.Errorf("the rows of %s have no page: generate %[1]s with --page, or add resource.RowPage to its Pages", table)
 	}
 	return nil
 }
@@ -107,57 +103,10 @@ func (r *resource) treeParent() name {
 	return ""
 }
 
-// RouteUnder returns the route of the list on the page to which the field refers.
-func (f *field) RouteUnder() string {
-	return f.of.Route("/" + f.Page.Many.Dashed() + "/{" + f.Page.IDParameter() + "}" + f.of.Path())
-}
-
-// AddressUnder returns the code for the address of that list, with the filter f.
-func (f *field) AddressUnder() string {
-	return f.of.inTeam("f.Scope", strconv.Quote("/"+f.Page.Many.Dashed()+"/"), "f."+f.Column().Exported(), strconv.Quote(f.of.Path()))
-}
-
-// IDParameter returns the name of a row's id in the routes. With a page, it must differ from the ids in the lists on that page.
-func (r *resource) IDParameter() string {
-	if r.HasPage {
-		return parentPage{One: r.One}.IDParameter()
+// underPart returns the resource.Part that shows the list on the page to which the field refers.
+func (f *field) underPart() string {
+	if f.Page.Many == f.Target.Table && f.Page.One == f.Name {
+		return fmt.Sprintf("resource.Under(%q)", f.Column())
 	}
-	return "id"
-}
-
-// RowRoute returns the route of one row.
-func (r *resource) RowRoute() string { return r.Route(r.Path()) + "/{" + r.IDParameter() + "}" }
-
-// ListRoute returns the code for a route of the list. A list that is served several times has its route in the variable path.
-func (r *resource) ListRoute(suffix string) string {
-	if len(r.Under()) == 0 {
-		return strconv.Quote(r.Route(r.Path()) + suffix)
-	}
-	return "path" + textIf(suffix != "", "+"+strconv.Quote(suffix))
-}
-
-// ListHandler returns the function that renders the page of the list. A list that is served several times has it in the variable show.
-func (r *resource) ListHandler() string {
-	return "show" + textIf(len(r.Under()) == 0, "List")
-}
-
-// Address returns the code for the address of the list with the filter f, followed by a text and by the values of more code.
-func (r *resource) Address(suffix string, more ...string) string {
-	if len(r.Under()) > 0 {
-		return strings.Join(append([]string{"f.path()" + textIf(suffix != "", "+"+strconv.Quote(suffix))}, more...), "+")
-	}
-	return r.AddressIn("f.Scope", suffix, more...)
-}
-
-// AddressIn is Address for the list that is on no other page. team is the code of its team.
-func (r *resource) AddressIn(team, suffix string, more ...string) string {
-	return r.inTeam(team, append([]string{strconv.Quote(r.Path() + suffix)}, more...)...)
-}
-
-// inTeam returns the code for an address from that of its team and of its parts.
-func (r *resource) inTeam(team string, parts ...string) string {
-	if r.IsTeam {
-		return team + ".Path(" + strings.Join(parts, "+") + ")"
-	}
-	return strings.Join(parts, "+")
+	return fmt.Sprintf(`resource.UnderPage(%q, "/%s/{%s_id}")`, f.Column(), f.Page.Many.Dashed(), f.Page.One)
 }

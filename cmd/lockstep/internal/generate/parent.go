@@ -1,11 +1,9 @@
 package generate
 
-// Two customers can each have a site "Head office". So a reference to a row of --under shows it with its parent.
+// Two customers can each have a site "Head office". So a reference to a row of --under shows it with its parent, and a row that
+// refers to a customer too gets only the sites of that customer.
 
-import (
-	"fmt"
-	"slices"
-)
+import "slices"
 
 // markParents marks the columns of the references that some flags --under name.
 func (r *resource) markParents(under []name) {
@@ -31,29 +29,43 @@ func (s schema) parentOf(t target) *target {
 		rest = t.label
 	}
 	parent := &target{Table: t.Table, label: append(columns{c}, rest...)}
-	if rest == nil || parent.text("") == "" {
+	if rest == nil || parent.text() == "" {
 		return nil
 	}
 	return parent
 }
 
 // text is Label as a text in SQL. It is "" if people read the value in another way than the database writes it.
-func (t target) text(prefix string) string {
+func (t target) text() string {
 	switch t.LabelType() {
 	case "string":
-		return t.Label(prefix)
+		return t.Label()
 	case "int64", "value.Date":
-		return "CAST(" + t.Label(prefix) + " AS text)"
+		return "CAST(" + t.Label() + " AS text)"
 	}
 	return ""
 }
 
-// shownLabel returns the SQL for the label of a reference in its list. It has the parent, so that an import finds each row of an export.
-// The parent of a tree stays plain, because it can be a row of the same file.
-func (f *field) shownLabel() string {
-	t, prefix := f.Target, f.Target.Alias+"."
-	if t.parent == nil || t.LabelType() != "string" || t.Table == f.of.Many {
-		return t.Label(prefix)
+// narrowing returns the reference of the same struct that narrows this one, and the column of --under in the other table. It returns nil
+// if there is no such reference, or if there are several and none stands out by its name or by --under.
+func (f *field) narrowing() (other *field, column string) {
+	if !f.IsReference() || f.stored != nil || f.Target.Table == f.of.Root().Many {
+		return nil, ""
 	}
-	return fmt.Sprintf("nullif(%s, '') || coalesce(' (' || nullif(%s, '') || ')', '')", t.Label(prefix), t.parent.text(prefix))
+	for _, c := range f.of.tables[string(f.Target.Table)] {
+		if !c.isParent || name(c.refersTo) == f.Target.Table {
+			continue
+		}
+		toParent := slices.DeleteFunc(f.of.References(), func(g *field) bool { return string(g.Target.Table) != c.refersTo })
+		for _, standsOut := range []func(*field) bool{
+			func(*field) bool { return len(toParent) == 1 },
+			func(g *field) bool { return string(g.Column()) == c.name },
+			func(g *field) bool { return g.Page != nil },
+		} {
+			if i := slices.IndexFunc(toParent, standsOut); i >= 0 {
+				return toParent[i], c.name
+			}
+		}
+	}
+	return nil, ""
 }

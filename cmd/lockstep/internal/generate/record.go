@@ -1,13 +1,8 @@
 package generate
 
-// Each resource has a record, which is a folder below recordsFolder. Each later release must be able to read it.
-//
-//	definition   the arguments of the resource's commands, one on each line, which the owner corrects after a rename
-//	rendered     the files as the first command has rendered them (rendering.go)
-//	added_NAME   the files before and after one --add, named after its migration
-//
-// A command on one branch thus only appends lines to a text and creates a file, which Git merges with those of another branch.
-// An update renders the files of each archive again.
+// Each resource has a record, which is a folder below recordsFolder. Its file definition has the arguments of the resource's commands, one
+// on each line. The owner corrects it after a rename, and each later release must be able to read it. A command on one branch only appends
+// lines, which Git merges with those of another branch.
 
 import (
 	"errors"
@@ -22,13 +17,11 @@ import (
 
 const recordsFolder = ".lockstep/resources"
 
-var recordAttributes = file{recordsFolder + "/.gitattributes", []byte(`# Git keeps the lines that two branches add to a definition. The other files are zip archives.
+var recordAttributes = file{recordsFolder + "/.gitattributes", []byte(`# Git keeps the lines that two branches add to a definition.
 definition merge=union
-rendered binary
-added_* binary
 `)}
 
-const definitionHead = `# The arguments of "lockstep generate" for this resource. "generate --add" and "lockstep update" render its code from them.
+const definitionHead = `# The arguments of "lockstep generate" for this resource. "generate --add" renders its code from them.
 # If you rename or remove a field by hand, do the same here.
 `
 
@@ -118,11 +111,10 @@ func readDefinitions(folder string) (map[name]request, error) {
 }
 
 // newRecord returns the files of a resource's first record. It takes the place of one that is left from a deleted resource.
-func (app *application) newRecord(r *resource, files []file) ([]file, error) {
-	record, err := app.replaceRenderings(r, files)
-	record = append(record, file{definitionFile(r.Many), r.definition()})
-	if _, statErr := os.Lstat(filepath.Join(app.folder, recordAttributes.name)); statErr != nil {
+func (app *application) newRecord(r *resource) []file {
+	record := []file{{definitionFile(r.Many), r.definition()}}
+	if _, err := os.Lstat(filepath.Join(app.folder, recordAttributes.name)); err != nil {
 		record = append(record, recordAttributes)
 	}
-	return record, err
+	return record
 }

@@ -6,14 +6,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/catalog"
 )
 
 // target is the table to which a field refers.
 type target struct {
 	Table  name
-	Alias  string // in the resource's SELECT
 	Scope  *scope
 	label  columns // as schema.label returns it
 	parent *target // as schema.parentOf returns it
@@ -59,10 +56,6 @@ func (f *field) resolve(tables schema) error {
 	}
 	if t.parent = tables.parentOf(*t); f.IsTags() {
 		return f.checkTags()
-	}
-	t.Alias = f.of.freeAlias(string(f.Name[:1]))
-	if f.IsAdded { // the owner or another branch may have given that letter to another table
-		t.Alias = string(f.Name) + "_row"
 	}
 	return nil
 }
@@ -110,49 +103,21 @@ func (f *field) StaysInTeam() bool {
 // HasTeamKey reports whether both databases refuse a reference to another team's row. SQLite cannot add such a key to a table.
 func (f *field) HasTeamKey() bool { return f.StaysInTeam() && !f.IsAdded }
 
-// joinCondition returns the SQL that finds the row to which the field refers. The queries have a key for a table with owners, so they
-// must not read another owner's row, which the foreign key permits. Within a team, only the key of an added reference on SQLite does.
-func (f *field) joinCondition() string {
-	t := f.Target
-	if t.existing != nil {
-		return t.Alias + "." + catalog.Quote(t.existing.referred.Name) + " = " + f.Qualified()
-	}
-	if f.StaysInTeam() && !f.HasTeamKey() {
-		return t.Alias + ".id = " + f.Qualified() + " AND " + t.Alias + ".team_id = " + f.of.Alias() + ".team_id"
-	}
-	return t.Alias + ".id = " + f.Qualified() + textIf(t.IsOwned(), sameOwner(t.Alias+".", f.of.Alias()+"."))
-}
-
-// sameOwner returns the end of a condition, which compares the owner of a row with that of the row that refers to it. The arguments are
-// prefixes of columns. The concatenation keeps PostgreSQL from using an index on the owner, which would read all of that owner's rows.
-func sameOwner(referred, referring string) string {
-	return " AND " + referred + "owner || '' = " + referring + "owner"
-}
-
 // IsMember reports whether the field names a member of its row's team.
 func (f *field) IsMember() bool { return f.of.IsTeam && f.Target.Table == "users" }
 
-// offer is a set of rows that a combobox offers.
-type offer struct {
-	Comment string // for the generated code
-	note    string // for the command's output
-}
-
-// Offer returns the rows that the combobox of a reference offers.
-func (f *field) Offer() offer {
-	rows := f.Target.Table.Words()
-	if f.Target.existing != nil {
-		rows = "rows of " + string(f.Target.Table)
-	}
-	switch {
+// offered tells the developer which rows the combobox of a reference offers.
+func (f *field) offered() string {
+	switch rows := f.Target.Table.Words(); {
 	case f.IsMember():
-		return offer{"each team its members", "their team's members"}
+		return "their team's members"
 	case f.StaysInTeam():
-		return offer{"each team its own " + rows, "their team's " + rows}
+		return "their team's " + rows
 	case f.Target.IsOwned():
-		return offer{"each user their own " + rows, "their own " + rows}
+		return "their own " + rows
+	default:
+		return "all " + rows
 	}
-	return offer{"all " + rows + " to everyone who may use " + f.of.Root().Many.Words(), "all " + rows}
 }
 
 // IsOwned reports whether the rows are private to users.
@@ -161,22 +126,22 @@ func (t target) IsOwned() bool { return t.Scope == ownerScope }
 // shown returns the column whose value stands for a row.
 func (t target) shown() column { return t.label[len(t.label)-1] }
 
-// Label returns the SQL for the label of a row. The prefix is an alias with its dot, or "".
-func (t target) Label(prefix string) string {
+// Label returns the SQL for the label of a row.
+func (t target) Label() string {
 	if t.existing != nil {
-		return t.existing.label(prefix)
+		return t.existing.label()
 	}
 	if next := t.label[0]; next.refersTo != "" {
-		inner := target{Table: name(next.refersTo), label: t.label[1:]}
-		outer := cmp.Or(prefix, string(t.Table)+".")
+		inner, outer := target{Table: name(next.refersTo), label: t.label[1:]}, string(t.Table)+"."
+		// The live queries follow only one owner's rows. The concatenation keeps PostgreSQL from reading all of those by their index.
 		condition := "id = " + outer + next.name + textIf(next.hasTeamKey, " AND team_id = "+outer+"team_id") +
-			textIf(next.refersToOwned, sameOwner("", outer))
-		return fmt.Sprintf("(SELECT %s FROM %s WHERE %s)", inner.Label(""), string(inner.Table)+textIf(inner.Table == t.Table, " AS parent_row"), condition)
+			textIf(next.refersToOwned, " AND owner || '' = "+outer+"owner")
+		return fmt.Sprintf("(SELECT %s FROM %s WHERE %s)", inner.Label(), string(inner.Table)+textIf(inner.Table == t.Table, " AS parent_row"), condition)
 	}
 	if _, isKnown := t.shown().kind(); isKnown || t.shown().isText() {
-		return prefix + t.shown().name
+		return t.shown().name
 	}
-	return "CAST(" + prefix + t.shown().name + " AS text)"
+	return "CAST(" + t.shown().name + " AS text)"
 }
 
 // reads returns the tables of the subqueries in Label, and in that of the parent.

@@ -2,7 +2,6 @@ package generate
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 )
 
@@ -32,15 +31,6 @@ func (r *resource) Path() string { return "/" + r.Many.Dashed() }
 // Alias returns the name of the table in its SELECT.
 func (r *resource) Alias() string { return string(cmp.Or(r.Slice, r.Many)[:1]) }
 
-// freeAlias returns a letter, with a number if another table of the SELECT has that letter.
-func (r *resource) freeAlias(letter string) string {
-	alias := letter
-	for n := 2; alias == r.Alias() || slices.ContainsFunc(r.Fields, func(f *field) bool { return f.Target.Alias == alias }); n++ {
-		alias = fmt.Sprint(letter, n)
-	}
-	return alias
-}
-
 // References returns the fields that hold the id of a row.
 func (r *resource) References() []*field { return r.fieldsWhere((*field).IsReference) }
 
@@ -50,24 +40,13 @@ func (r *resource) Chosen() []*field { return r.fieldsWhere((*field).HasChoices)
 // Columns returns the fields that the resource's table stores.
 func (r *resource) Columns() []*field { return r.fieldsWhere((*field).hasOwnColumn) }
 
-// HasComboboxes reports whether the resource or its lines have a reference or tags.
-func (r *resource) HasComboboxes() bool { return len(r.allReferences()) > 0 }
-
 // Enums returns the fields that have a list of values.
 func (r *resource) Enums() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.Values != nil })
 }
 
-// Filters returns the fields by which the list can be filtered.
-func (r *resource) Filters() []*field { return r.fieldsWhere((*field).IsFilter) }
-
 // Tabbed returns the filters that are tabs.
 func (r *resource) Tabbed() []*field { return r.fieldsWhere((*field).HasTabs) }
-
-// HasFilterChoices reports whether a filter offers the rows of another table.
-func (r *resource) HasFilterChoices() bool {
-	return slices.ContainsFunc(r.Filters(), (*field).HasChoices)
-}
 
 // Validated returns the fields for which decoding accepts more than the column should hold.
 func (r *resource) Validated() []*field {

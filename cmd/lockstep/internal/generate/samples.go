@@ -53,7 +53,9 @@ func (f *field) IsLeftEmpty() bool { return f.Target.Table == f.of.Many || f.clo
 
 // Typed returns the fields whose values users type.
 func (r *resource) Typed() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.kind.values == "" && !f.IsFile() && !f.IsSum() })
+	return r.fieldsWhere(func(f *field) bool {
+		return f.kind.filter != tabsFilter && !f.HasChoices() && !f.IsFile() && !f.IsSum()
+	})
 }
 
 // Filled returns the fields to which the test's form gives values.
@@ -139,7 +141,7 @@ func (r *resource) insertParents(p parent, fields []*field, filled ...string) []
 		filled = append(filled, table)
 		var names, values []string
 		for _, c := range r.tables[table] {
-			if !r.tables.isNeeded(table, c) && !c.isTeam && c.name != "id" {
+			if !r.isInParents(table, c) && !c.isTeam && c.name != "id" {
 				continue
 			}
 			if c.name != "owner" && !c.isTeam {
@@ -154,6 +156,14 @@ func (r *resource) insertParents(p parent, fields []*field, filled ...string) []
 		add(string(f.Target.Table))
 	}
 	return statements
+}
+
+// isInParents reports whether the Parents have a value in a column of a table. They need one in a column that narrows a reference too.
+func (r *resource) isInParents(table string, c column) bool {
+	return r.tables.isNeeded(table, c) || slices.ContainsFunc(r.Root().allReferences(), func(f *field) bool {
+		other, column := f.narrowing()
+		return other != nil && !other.IsLeftEmpty() && string(f.Target.Table) == table && column == c.name
+	})
 }
 
 // sample returns the value of a column. Its Go is a constant without a type.
@@ -181,10 +191,10 @@ func (p parent) sample(c column) sample {
 func (f *field) Choice() string {
 	t := f.Target
 	s, parent := adasParent.sample(t.shown()), ""
-	if t.parent != nil && f.of.tables.isNeeded(string(t.Table), t.parent.label[0]) {
+	if t.parent != nil && f.of.isInParents(string(t.Table), t.parent.label[0]) {
 		parent = " (" + adasParent.sample(t.parent.shown()).Typed + ")"
 	}
-	if f.ChoiceType() == "string" {
+	if f.choiceType() == "string" {
 		return strconv.Quote(s.Typed + parent)
 	}
 	return fmt.Sprintf("value.Title(%s(%s))", t.LabelType(), s.Go) + textIf(parent != "", "+"+strconv.Quote(parent))

@@ -1,7 +1,6 @@
 package generate
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,16 +9,15 @@ import (
 
 // scope is what each row of a table belongs to. A table that all users share has a nil scope.
 type scope struct {
-	Column     string
-	Noun       string // for the names of tests
-	variable   string // its table.Scope in the starter
-	inTemplate string // the code for its id in the template of the fields
-	table      string // to which the column refers
+	Column string
+	Noun   string // for the names of tests
+	area   string // its resource.Area in the starter
+	table  string // to which the column refers
 }
 
 var (
-	ownerScope = &scope{Column: "owner", Noun: "Owner", variable: "site.PerOwner", inTemplate: "site.OwnerOf(ctx)", table: "users"}
-	teamScope  = &scope{Column: "team_id", Noun: "Team", variable: "site.PerTeam", inTemplate: "team", table: "teams"}
+	ownerScope = &scope{Column: "owner", Noun: "Owner", area: "resource.PerOwner", table: "users"}
+	teamScope  = &scope{Column: "team_id", Noun: "Team", area: "resource.PerTeam", table: "teams"}
 )
 
 // teamRoutes begins the routes of a team's pages.
@@ -39,16 +37,12 @@ func (a access) Scope() *scope {
 	return nil
 }
 
-// ScopeVariable returns the starter's table.Scope for a feature's rows.
-func (a access) ScopeVariable() string {
-	if s := a.Scope(); s != nil {
-		return s.variable
-	}
-	return "site.SharedByAll"
-}
+// If returns the start of a block of an actor's template for viewers with a right. Only teams have roles, so the block of any other actor
+// has neither a start nor an End.
+func (a access) If(may string) string { return textIf(a.IsTeam, "\nif "+may+" {") }
 
-// ScopeType returns the type of the ids in that scope.
-func (a access) ScopeType() string { return cmp.Or(textIf(a.IsTeam, "site.TeamID"), "string") }
+// End returns the end of the block that If has started.
+func (a access) End() string { return textIf(a.IsTeam, "\n}") }
 
 // Route returns the router's pattern for the path of a feature.
 func (a access) Route(path string) string { return textIf(a.IsTeam, teamRoutes) + path }

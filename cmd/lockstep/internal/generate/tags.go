@@ -49,7 +49,7 @@ func (f *field) checkTags() error {
 		return fmt.Errorf("tags must be the rows of another table: to connect %s with each other, write links.%s:references", t.Table, f.of.One)
 	case f.TagColumn() == f.RowColumn() || string(f.TagColumn()) == teamScope.Column:
 		return fmt.Errorf("the table %s would have the column %s twice: choose another name for the field", f.LinkTable(), f.TagColumn())
-	case t.text("") == "":
+	case t.text() == "":
 		return fmt.Errorf("the title of %s is its %s, and that of a tag must be a text, a whole number or a date: give %[1]s another title", t.Table, t.shown().name)
 	}
 	return nil
@@ -62,8 +62,8 @@ func (f *field) tagsDeclaration() string {
 
 // tagTable returns the field's entry in table.Tags.
 func (f *field) tagTable() string {
-	return fmt.Sprintf("%q: {Name: %q, RowColumn: %q, TagColumn: %q, Labels: %q, Choices: %s}",
-		f.Column(), f.LinkTable(), f.RowColumn(), f.TagColumn(), f.Name, f.Variable())
+	names := fmt.Sprintf("Name: %q, RowColumn: %q, TagColumn: %q, Labels: %q", f.LinkTable(), f.RowColumn(), f.TagColumn(), f.Name)
+	return fmt.Sprintf("%q: %s", f.Column(), literal("", names, "Choices: "+f.source()))
 }
 
 // writeLinkTables creates the tables of those fields that are tags.

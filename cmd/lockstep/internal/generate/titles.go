@@ -12,7 +12,7 @@ import (
 )
 
 // tableConstructor matches the function of a call that connects a struct with a table.
-var tableConstructor = regexp.MustCompile(`^table\.New(?:Lines)?\[(\w+)`)
+var tableConstructor = regexp.MustCompile(`^(?:table\.New|table\.NewLines|resource\.New)\[(\w+)`)
 
 // titlesIn returns the tag db of each field with the fieldtag title, by the name of its table. A developer may have moved that word to
 // another field, and a new reference must show what the table's own list shows.
@@ -35,8 +35,8 @@ func titlesIn(source *ast.File) map[string]string {
 	return byTable
 }
 
-// existingTablesIn returns each table whose table.Def has a Key, by the exported name of one row. That is in the call of table.NewOne,
-// or else it is the name of the struct.
+// existingTablesIn returns each table whose table.Def has Existing, by the exported name of one row. That is the Singular of its
+// resource, or it is in the call of table.NewOne, or else it is the name of the struct.
 func existingTablesIn(source *ast.File) map[string]string {
 	tables := map[string]string{}
 	var one string
@@ -46,8 +46,9 @@ func existingTablesIn(source *ast.File) map[string]string {
 			continue
 		}
 		function := types.ExprString(call.Fun)
-		if found := tableConstructor.FindStringSubmatch(function); found != nil && valueIn(call, "Key") != nil {
+		if found := tableConstructor.FindStringSubmatch(function); found != nil && valueIn(call, "table.Def", "Existing") != nil {
 			tables[found[1]] = tableOf(call)
+			one = cmp.Or(name(textIn(call, "resource.Def", "Singular")).Exported(), one)
 		} else if function == "table.NewOne" {
 			one = cmp.Or(one, name(firstText(call.Args)).Exported())
 		}
@@ -93,16 +94,34 @@ func (app *application) tagsOf(folder, structName string) []reflect.StructTag {
 	return nil
 }
 
-func tableOf(call *ast.CallExpr) string { return firstText([]ast.Expr{valueIn(call, "Name")}) }
+func tableOf(call *ast.CallExpr) string { return textIn(call, "table.Def", "Name") }
 
-// valueIn returns the value of a field of the table.Def in a call, or nil.
-func valueIn(call *ast.CallExpr, field string) ast.Expr {
-	for node := range ast.Preorder(call) {
-		if pair, ok := node.(*ast.KeyValueExpr); ok && types.ExprString(pair.Key) == field {
-			return pair.Value
+// textIn is valueIn for a text. It returns "" for any other value.
+func textIn(node ast.Node, goType, field string) string {
+	return firstText([]ast.Expr{valueIn(node, goType, field)})
+}
+
+// valueIn returns the value of a field in the first literal of a type that a node has, or nil.
+func valueIn(node ast.Node, goType, field string) ast.Expr {
+	for inner := range ast.Preorder(node) {
+		if literal, ok := inner.(*ast.CompositeLit); ok && literal.Type != nil && types.ExprString(literal.Type) == goType {
+			return pairsOf(literal)[field]
 		}
 	}
 	return nil
+}
+
+// pairsOf returns the values of a literal by the code of their keys. It returns none for any other expression.
+func pairsOf(expression ast.Expr) map[string]ast.Expr {
+	pairs := map[string]ast.Expr{}
+	if literal, ok := expression.(*ast.CompositeLit); ok {
+		for _, element := range literal.Elts {
+			if pair, ok := element.(*ast.KeyValueExpr); ok {
+				pairs[types.ExprString(pair.Key)] = pair.Value
+			}
+		}
+	}
+	return pairs
 }
 
 // label returns the column that names the rows of a table, in its own list and in references to it. If that column is a reference, the

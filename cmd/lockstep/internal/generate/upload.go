@@ -71,11 +71,6 @@ func (r *resource) Files() []*field { return r.fieldsWhere((*field).IsFile) }
 // editName returns the name of the struct's second field for a file, or "".
 func (f *field) editName() name { return name(textIf(f.IsFile(), string(f.Name)+"_edit")) }
 
-// fileAddress returns the code for the link to the field's file in the variable row.
-func (f *field) fileAddress() string {
-	return "ui.Link(" + f.of.AddressIn("team", "/", "row.ID", strconv.Quote("/file/"+string(f.Name))) + ")"
-}
-
 // SampleFile returns the name and the content of a file that the field accepts, as fields of a webtest.File.
 func (f *field) SampleFile() string {
 	if f.upload.accept == acceptedTags["pdf"] {

@@ -34,8 +34,8 @@ func (app *application) checkNoFormOffersAllUsers() error {
 			continue
 		}
 		for node := range ast.Preorder(s.syntax) {
-			if call, isCall := node.(*ast.CallExpr); isCall && offersAllUsers(call) {
-				found = append(found, types.ExprString(call.Args[0])+", in "+s.name)
+			if literal, ok := node.(*ast.CompositeLit); ok && offersAllUsers(literal) {
+				found = append(found, "a table.Source in "+s.name)
 			}
 		}
 	}
@@ -43,20 +43,13 @@ func (app *application) checkNoFormOffersAllUsers() error {
 		return nil
 	}
 	return fmt.Errorf("nothing has changed, because --team adds teams to the application, and these choices would list the users of all teams:\n  %s\n"+
-		"Remove their fields, or let the MayUse of their features return actors.AllowIf(site.UserOf(ctx).Admin). "+
+		"Remove their fields, or give the rights of their features only to admins, as resource.Admins does. "+
 		"With owners, a Where in the table.Source can narrow them instead. Then run the command again", strings.Join(found, "\n  "))
 }
 
-// offersAllUsers reports whether a call is that of table.NewChoices for the table users, without a condition.
-func offersAllUsers(call *ast.CallExpr) bool {
-	if !strings.HasPrefix(types.ExprString(call.Fun), "table.NewChoices[") || len(call.Args) != 3 {
-		return false
-	}
-	source := map[string]string{}
-	for node := range ast.Preorder(call.Args[2]) {
-		if item, ok := node.(*ast.KeyValueExpr); ok {
-			source[types.ExprString(item.Key)] = types.ExprString(item.Value)
-		}
-	}
-	return source["Table"] == `"users"` && source["Where"] == ""
+// offersAllUsers reports whether a literal is a table.Source for the table users, without a condition.
+func offersAllUsers(literal *ast.CompositeLit) bool {
+	source := pairsOf(literal)
+	isSource := literal.Type != nil && types.ExprString(literal.Type) == "table.Source"
+	return isSource && firstText([]ast.Expr{source["Table"]}) == "users" && source["Where"] == nil
 }

@@ -35,6 +35,15 @@ func editsOf(old, changed []line) (edits []edit, kept []line) {
 	return edits, kept
 }
 
+// wholeEditsOf is editsOf with one edit for all neighboring lines that differ in more than their alignment.
+func wholeEditsOf(old, changed []line) (edits []edit, kept []line) {
+	kept = slices.Clone(old)
+	for _, h := range split(kept, changed, hunk{0, len(old), 0, len(changed)}, line.unaligned) {
+		edits = append(edits, edit{h.start, h.end, changed[h.from:h.to]})
+	}
+	return edits, kept
+}
+
 // split returns the parts of a hunk in which the keys of the lines differ, and copies the other lines to kept.
 func split(kept, changed []line, h hunk, key func(line) string) []hunk {
 	keysOf := func(lines []line) (keys []string) {

@@ -50,6 +50,11 @@ func (l line) bareWords() []string {
 func (l line) keyAtAnyDepth() string { return strings.Join(l.key, " ") }
 func (l line) keyAtItsDepth() string { return l.text[:l.indentation()] + l.keyAtAnyDepth() }
 
+// unaligned has one space in place of several, because gofmt aligns all lines of a struct again after one new field.
+func (l line) unaligned() string {
+	return strings.Join(strings.FieldsFunc(l.text, func(r rune) bool { return r == ' ' }), " ")
+}
+
 // names returns the words of the key that are more than a sign.
 func (l line) names() []string {
 	return slices.DeleteFunc(slices.Clone(l.key), func(word string) bool { return len(word) == 1 && !unicode.IsLetter(rune(word[0])) })

@@ -1,4 +1,4 @@
-// Package merge carries a change of generated code into files that their owner has edited.
+// Package merge carries a change into files that their owner has edited: [Strict] that of the starter, and [Package] new fields.
 //
 //	for _, f := range merge.Package(old, own, next) {
 //		if len(f.Conflicts) == 0 {
@@ -16,6 +16,7 @@ package merge
 
 import (
 	"cmp"
+	"go/format"
 	"slices"
 	"strings"
 )
@@ -29,27 +30,45 @@ const (
 const firstMarker = "<<<<<<< " + OwnLabel + "\n"
 
 // Text returns own with the changes from old to next. Markers enclose each conflict, as after "git merge". Lines end with "\n".
-func Text(old, own, next string) string {
-	return combine(old, own, next, withMarkers)
+func Text(oldText, ownText, nextText string) string {
+	old := linesOf(oldText)
+	ownEdits, kept := editsOf(old, linesOf(ownText))
+	nextEdits, _ := editsOf(old, linesOf(nextText))
+	return combine(kept, regionsOf(ownEdits, nextEdits), func(r region) string {
+		own, next := r.apply(kept, r.own), r.apply(old, r.next)
+		if text, ok := r.resolve(old[r.start:r.end], own, next); ok {
+			return text
+		}
+		return withMarkers(textOf(own), textOf(next))
+	})
 }
 
 func withMarkers(own, next string) string {
 	return firstMarker + own + "=======\n" + next + ">>>>>>> " + NextLabel + "\n"
 }
 
-// PreferOwn is Text, but leaves out each change that conflicts.
-func PreferOwn(old, own, next string) string {
-	return combine(old, own, next, func(own, _ string) string { return own })
-}
-
-// PreferRemoval is PreferOwn, but also removes the lines that own has changed and next has removed.
-func PreferRemoval(old, own, next string) string {
-	return combine(old, own, next, func(own, next string) string {
-		if next == "" {
-			return ""
+// Strict merges any text file of the starter, and reports whether it has no conflict. The starter has the checks of sign-in and rights, in
+// which the order of two new lines matters. So unlike Text, it combines no two changes of one line or at one place. It formats Go code.
+func Strict(name string, oldText, ownText, nextText []byte) (merged []byte, isClean bool) {
+	old, own, next := linesOf(string(oldText)), linesOf(string(ownText)), linesOf(string(nextText))
+	ownEdits, kept := wholeEditsOf(old, own)
+	nextEdits, _ := wholeEditsOf(old, next)
+	isClean = true
+	merged = []byte(combine(kept, regionsOf(ownEdits, nextEdits), func(r region) string {
+		switch own, next := r.apply(kept, r.own), r.apply(old, r.next); {
+		case len(r.own) == 0:
+			return textOf(next)
+		case len(r.next) == 0, equal(own, next):
+			return textOf(own)
+		default:
+			isClean = false
+			return withMarkers(textOf(own), textOf(next))
 		}
-		return own
-	})
+	}))
+	if code, err := format.Source(merged); err == nil && strings.HasSuffix(name, ".go") { // otherwise the markers or the compiler show why
+		merged = code
+	}
+	return merged, isClean
 }
 
 // Equal reports whether two texts differ at most in the spaces between their words.
@@ -61,20 +80,12 @@ type region struct {
 	own, next  []edit
 }
 
-func combine(oldText, ownText, nextText string, conflict func(own, next string) string) string {
-	old := linesOf(oldText)
-	ownEdits, kept := editsOf(old, linesOf(ownText))
-	nextEdits, _ := editsOf(old, linesOf(nextText))
+// combine returns the kept lines, with a text in place of each region.
+func combine(kept []line, regions []region, textFor func(region) string) string {
 	var merged strings.Builder
 	done := 0
-	for _, r := range regionsOf(ownEdits, nextEdits) {
-		merged.WriteString(textOf(kept[done:r.start]))
-		own, next := r.apply(kept, r.own), r.apply(old, r.next)
-		if text, ok := r.resolve(old[r.start:r.end], own, next); ok {
-			merged.WriteString(text)
-		} else {
-			merged.WriteString(conflict(textOf(own), textOf(next)))
-		}
+	for _, r := range regions {
+		merged.WriteString(textOf(kept[done:r.start]) + textFor(r))
 		done = r.end
 	}
 	return merged.String() + textOf(kept[done:])

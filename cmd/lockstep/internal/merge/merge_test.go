@@ -55,9 +55,6 @@ func TestConflictHasBothSides(t *testing.T) {
 		if got, want := Text(old, own, next), "top\n<<<<<<< yours\n"+lines(c[3])+"=======\n"+lines(c[4])+">>>>>>> new code\n"; got != want {
 			t.Errorf("%s: got\n%swant\n%s", name, got, want)
 		}
-		if got := PreferOwn(old, own, next); got != own {
-			t.Errorf("%s: PreferOwn returns\n%s", name, got)
-		}
 	}
 }
 

@@ -32,57 +32,18 @@ func Package(old, own, next Files) []File {
 	}
 	var files []File
 	for _, name := range slices.Sorted(maps.Keys(next)) {
-		if old[name] == nil && own[name] == nil {
-			files = append(files, File{Name: name, Content: next[name]})
-		} else if !p.merge(rendering{name, string(old[name]), string(next[name])}) {
+		if !p.merge(rendering{name, string(old[name]), string(next[name])}) {
 			files = append(files, File{Name: name})
 		}
 	}
-	deleted := deletedLines(old, own, next)
 	for name, r := range p.sources {
-		text := markReturned(p.texts[name], deleted)
-		before := starter.WithUnixLines(own[name])
+		text, before := p.texts[name], starter.WithUnixLines(own[name])
 		if content := formatted(name, before, r.repairImports(name, text)); text != string(before) && !bytes.Equal(content, before) {
 			files = append(files, File{name, starter.WithLineEndsOf(own[name], content), conflictsIn(text)})
 		}
 	}
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	return files
-}
-
-// deletedLines returns the keys of the lines that the owner has deleted, and of which next has no more than old. A merge brings one back if
-// the generator has moved it.
-func deletedLines(old, own, next Files) map[string]bool {
-	count := func(files Files) map[string]int {
-		counts := map[string]int{}
-		for _, content := range files {
-			for _, l := range linesOf(importBlock.ReplaceAllString(string(starter.WithUnixLines(content)), "")) {
-				if !l.isBlank() && !l.closesBlock() && !l.isComment() {
-					counts[l.keyAtAnyDepth()]++
-				}
-			}
-		}
-		return counts
-	}
-	inOwn, inNext, deleted := count(own), count(next), map[string]bool{}
-	for key, inOld := range count(old) {
-		deleted[key] = inOwn[key] == 0 && inNext[key] <= inOld
-	}
-	return deleted
-}
-
-// markReturned makes a conflict of each deleted line in a text, unless it is a part of one.
-func markReturned(text string, deleted map[string]bool) string {
-	var marked strings.Builder
-	isInConflict := false
-	for _, l := range linesOf(text) {
-		isInConflict = l.text == firstMarker || isInConflict && !l.beginsWith(">>>>>>>")
-		if deleted[l.keyAtAnyDepth()] && !isInConflict {
-			l.text = withMarkers("", l.text)
-		}
-		marked.WriteString(l.text)
-	}
-	return marked.String()
 }
 
 // rendering has two versions of a generated file.

@@ -53,17 +53,3 @@ func TestDeletedTestStaysDeletedAndAnotherFunctionConflicts(t *testing.T) {
 		}
 	}
 }
-
-func TestNewFileIsCreated(t *testing.T) {
-	content := goFile("os", "var a = os.Args")
-	wantFiles(t, Package(Files{}, Files{}, Files{"new.go": content}), File{Name: "new.go", Content: content})
-}
-
-func TestDeletedLineThatTheGeneratorMovesIsAConflict(t *testing.T) {
-	old := Files{"p.go": goFile("os", "func f() {|>export(os.Args)|>one(os.Args)|>two()|}")}
-	own := Files{"p.go": goFile("os", "func f() {|>one(os.Args)|>two()|}")}
-	next := Files{"p.go": goFile("os", "func f() {|>one(os.Args)|>two()|>export(os.Args)|}")}
-	if got := Package(old, own, next); len(got) != 1 || !slices.Equal(got[0].Conflicts, []string{"func f() {"}) {
-		t.Errorf("got %s", got)
-	}
-}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -13,13 +12,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/merge"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
-)
-
-// The labels of the markers around a conflict.
-const (
-	ownLabel = merge.OwnLabel
-	oldLabel = "old starter"
-	newLabel = "new starter"
 )
 
 // moduleFiles are what the go command changes.
@@ -71,35 +63,12 @@ func (r repository) commitsOf(ctx context.Context, name string) ([]string, error
 
 // filesWithMarkers returns the files that have a conflict of an update.
 func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
-	pattern := "^>>>>>>> (" + newLabel + "|" + merge.NextLabel + ")"
+	pattern := "^>>>>>>> (" + merge.NextLabel + "|new starter)" // the second is that of an update by 0.7
 	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-E", "-e", pattern, "--", ".", ":!vendor")
 	if exitCode(err) == 1 {
 		return nil, nil
 	}
 	return strings.Split(strings.TrimSuffix(names, "\x00"), "\x00"), err
-}
-
-// mergeFile is the three-way merge of Git.
-func (r repository) mergeFile(ctx context.Context, v versions) (content []byte, isClean bool, err error) {
-	scratch, err := os.MkdirTemp("", "lockstep-update-")
-	if err != nil {
-		return nil, false, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-
-	args := []string{"merge-file", "--stdout", "-L", ownLabel, "-L", oldLabel, "-L", newLabel}
-	for _, f := range []file{{"own", v.own}, {"old", v.old}, {"next", v.next}} {
-		path := filepath.Join(scratch, f.name)
-		if err := os.WriteFile(path, f.content, 0o600); err != nil {
-			return nil, false, err
-		}
-		args = append(args, path)
-	}
-	result, err := r.run(ctx, nil, args...)
-	if conflicts := exitCode(err); conflicts >= 1 && conflicts <= 127 && result != "" {
-		return []byte(result), false, nil
-	}
-	return []byte(result), true, err
 }
 
 // stage puts the update into the index as "git merge" would. So a commit or an undo cannot separate the record from the files, Git refuses

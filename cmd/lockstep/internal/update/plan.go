@@ -8,17 +8,18 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/merge"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
 // plan is all that an update does.
 type plan struct {
-	changes   []change
-	requires  []string // arguments for "go get"
-	repairs   []starter.Repair
-	parts     []part // for the records
-	resources resourcePlan
+	changes    []change
+	requires   []string // arguments for "go get"
+	repairs    []starter.Repair
+	parts      []part // for the records
+	undeclared string // the paragraph about the features that get no repairs
 }
 
 // outcome is the word with which the output names a change.
@@ -81,7 +82,7 @@ func (app *application) plan(ctx context.Context, parts []part) (plan, error) {
 	all := maps.Clone(pl.old)
 	maps.Copy(all, pl.next)
 	for _, source := range slices.Sorted(maps.Keys(all)) {
-		c, err := pl.planFile(ctx, source)
+		c, err := pl.planFile(source)
 		if err != nil {
 			return plan{}, fmt.Errorf("nothing has changed, because %s cannot be merged: %w", source, err)
 		}
@@ -113,7 +114,7 @@ func (pl planner) checkNewNames() error {
 		strings.Join(taken, ", "))
 }
 
-func (pl planner) planFile(ctx context.Context, source string) (change, error) {
+func (pl planner) planFile(source string) (change, error) {
 	c := change{source: source, name: pl.placeOf(source), versions: versions{old: pl.old[source], next: pl.next[source]}}
 	isSame := (c.old == nil) == (c.next == nil) && bytes.Equal(c.old, c.next)
 	isMissing, isDropped := !pl.app.has(c.name), pl.isOfDroppedExample(source)
@@ -143,36 +144,33 @@ func (pl planner) planFile(ctx context.Context, source string) (change, error) {
 	if c.own, err = pl.app.read(c.name); err != nil {
 		return c, err
 	}
-	return pl.combine(ctx, c)
+	return c.combine(), nil
 }
 
 // combine decides about a file that the application has, and that the starter has changed or removed.
-func (pl planner) combine(ctx context.Context, c change) (change, error) {
+func (c change) combine() change {
 	own := starter.WithUnixLines(c.own)
 	isPristine := bytes.Equal(own, c.old)
 	switch {
 	case isPristine && c.next == nil:
-		return c.write(removed, nil), nil
+		return c.write(removed, nil)
 	case isPristine:
-		return c.write(updated, starter.WithLineEndsOf(c.own, c.next)), nil
+		return c.write(updated, starter.WithLineEndsOf(c.own, c.next))
 	case bytes.Equal(own, c.next):
-		return c, nil
+		return c
 	case slices.ContainsFunc([][]byte{c.old, own, c.next}, starter.IsBinary):
 		c.outcome, c.reason = conflict, "it is not a text in UTF-8, so it stays as it is"
-		return c, nil
+		return c
 	}
-	content, isClean, err := mergeWithGit(ctx, pl.app.git, c.name, versions{old: c.old, own: own, next: c.next})
-	if err != nil {
-		return c, err
-	}
+	content, isClean := merge.Strict(c.name, c.old, own, c.next)
 	content = starter.WithLineEndsOf(c.own, content)
 	if isClean {
-		return c.write(merged, content), nil
+		return c.write(merged, content)
 	}
 	if c.next == nil {
 		c.reason = "the starter no longer has or uses this file: move what you need of your changes, and delete it"
 	}
-	return c.write(conflict, content), nil
+	return c.write(conflict, content)
 }
 
 func (c change) skip(reason string) change {
@@ -214,7 +212,7 @@ func (p plan) files() ([]file, error) {
 			files = append(files, file{name, contents[name]})
 		}
 	}
-	files = slices.Concat(files, removals, p.resources.records)
+	files = append(files, removals...)
 	for _, part := range p.parts {
 		record, err := part.today.Record()
 		if err != nil {

@@ -4,13 +4,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/merge"
 )
 
 const (
 	// finishCommand ends with the update, which fails if a file that no compiler reads still has markers.
 	finishCommand = "go mod tidy && go fmt ./... && make test && go tool lockstep update && git add ."
 
-	howToResolve = `Edit each place from "<<<<<<< ` + ownLabel + `" to ">>>>>>>", so that it has the changes of both sides`
+	howToResolve = `Edit each place from "<<<<<<< ` + merge.OwnLabel + `" to ">>>>>>>", so that it has the changes of both sides`
 	howToFinish  = "When you have corrected that, run this, and commit: " + finishCommand
 	howToUndo    = "To return to your last commit, also in go.mod, run: git restore --source=HEAD --staged --worktree ."
 
@@ -19,7 +21,7 @@ const (
 )
 
 func (p plan) String() string {
-	return p.listChanges() + p.resources.String() + p.listRepairs()
+	return p.listChanges() + p.listRepairs() + p.undeclared
 }
 
 // listChanges returns a line for each file and each requirement.

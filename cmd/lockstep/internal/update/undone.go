@@ -56,7 +56,7 @@ func (app *application) lacksChanges(ctx context.Context, from, to starter.Start
 		if old := pl.old[source]; old == nil || bytes.Equal(old, next) || isTest(source) { // an undo may leave new files behind, as it has the record
 			continue
 		}
-		c, err := pl.planFile(ctx, source)
+		c, err := pl.planFile(source)
 		if err != nil {
 			return false, err
 		}

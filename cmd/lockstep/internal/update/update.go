@@ -8,8 +8,8 @@
 // An application with teams has two starters, and the command treats their files as one set (parts.go). It trusts a record only if the files
 // agree with it (undone.go). It refuses an application that still needs release 0.7 (release.go).
 //
-// The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
-// (merge.go). Generated resources have records of their own (resources.go). It then writes all, completes go.mod and builds (build.go).
+// The command first decides about all files in memory (plan.go, ownership.go), and merges those that both sides have changed
+// with package merge. It changes no feature that the generator has written. It then writes all, completes go.mod and builds (build.go).
 // Git's index ends as after "git merge" (git.go).
 //
 // docs/reference/update.md describes the result.
@@ -29,11 +29,12 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/generate"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
 const usage = `usage:
-  lockstep update [--dry-run]   merges the changes of the installed starter and generator into the application in this folder
+  lockstep update [--dry-run]   merges the changes of the installed starter into the application in this folder
 
 The application must be in Git, with all changes committed except those of go.mod, go.sum and vendor.
 One of 0.5 or 0.6 updates through Lockstep 0.7 first, and the command prints the steps.
@@ -85,20 +86,16 @@ func Run(ctx context.Context, folder string, today starter.Set, args []string, s
 			return err
 		}
 	}
-	resources, err := app.planResources(ctx)
-	if err != nil {
-		return fmt.Errorf("nothing has changed, because the generated resources cannot be read: %w", err)
-	}
-	p := plan{}
-	if slices.ContainsFunc(parts, part.hasChanged) {
-		if p, err = app.plan(ctx, parts); err != nil {
-			return err
-		}
-	} else if len(resources.records) == 0 {
-		_, err := fmt.Fprintf(stdout, "The files are up to date with the starter of the installed Lockstep.\n%s", resources)
+	undeclared := generate.Undeclared(app.folder)
+	if !slices.ContainsFunc(parts, part.hasChanged) {
+		_, err := fmt.Fprintf(stdout, "The files are up to date with the starter of the installed Lockstep.\n%s", undeclared)
 		return err
 	}
-	p.resources, p.changes = resources, append(p.changes, resources.changes...)
+	p, err := app.plan(ctx, parts)
+	if err != nil {
+		return err
+	}
+	p.undeclared = undeclared
 	if isDryRun {
 		_, err := fmt.Fprintf(stdout, "%s\nThis was a dry run, and nothing has changed.\n", p)
 		return err

@@ -219,8 +219,8 @@ func TestConflictIsMarkedAndNamedUntilItIsResolved(t *testing.T) {
 	today := starterOf(texts{"f": withRepair})
 	p.update(today, "", "CONFLICT  f\n", "CONFLICT  gone (the starter no longer", "FAILED", "conflicts in f, gone")
 	p.want(texts{
-		"f":    "a\nb\n<<<<<<< yours\nOWN\n=======\nREPAIR\n>>>>>>> new starter\n",
-		"gone": "<<<<<<< yours\n" + withOwn + "=======\n>>>>>>> new starter\n",
+		"f":    "a\nb\n<<<<<<< yours\nOWN\n=======\nREPAIR\n>>>>>>> new code\n",
+		"gone": "<<<<<<< yours\n" + withOwn + "=======\n>>>>>>> new code\n",
 	})
 	if got, want := p.git("status --short"), "M  .lockstep/starter\nUU f\nUD gone\n"; got != want {
 		t.Errorf("Git's status is %q, want %q", got, want)

@@ -29,6 +29,11 @@ func (roles ByRole) Allow(ctx context.Context, team TeamID) error {
 	return PerTeam.Roles.Allow(ctx, team, roles...)
 }
 
+// AllowIn makes the roles a resource.Right.
+func (roles ByRole) AllowIn(ctx context.Context, team string) error {
+	return roles.Allow(ctx, TeamID(team))
+}
+
 // teamRoles lists all roles, and gives no right. It is no slice, so that code which takes it for a ByRole does not compile.
 var teamRoles = struct{ names []string }{[]string{RoleMember, RoleOwner}}
 

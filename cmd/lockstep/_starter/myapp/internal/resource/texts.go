@@ -1,0 +1,61 @@
+package resource
+
+import (
+	"cmp"
+	"reflect"
+	"strings"
+
+	"example.com/myapp/internal/ui"
+)
+
+// Texts has what the pages of a table say. An empty text gets its default, which is made of One and Many. For another language, translate
+// withDefaults, and let each feature set the sentences that do not fit its noun.
+type Texts struct {
+	One, Many string // as in the middle of a sentence, such as "API key"
+
+	Heading, Search, ShowAll, Missing, WhyMissing          string
+	New, Add, Added, Edit, Saved                           string
+	DeleteSelected, Deleted, DeletedHeading, SearchDeleted string
+	Restored                                               string
+
+	// These are for checked rows, and the texts for many have {count}.
+	SavedMany, DeletedOne, DeletedMany, RestoredOne, RestoredMany string
+}
+
+func (t Texts) withDefaults(singular, plural string, hasRoles bool) Texts {
+	one := cmp.Or(t.One, strings.ReplaceAll(singular, "_", " "))
+	many := cmp.Or(t.Many, strings.ReplaceAll(plural, "_", " "))
+	defaults := Texts{
+		One:            one,
+		Many:           many,
+		Heading:        ui.LabelOf(many),
+		Search:         "Search " + many,
+		ShowAll:        "Show all " + many,
+		Missing:        "This " + one + " does not exist",
+		WhyMissing:     "It may have been deleted.",
+		New:            "New " + one,
+		Add:            "Add " + one,
+		Added:          "The " + one + " is added.",
+		Edit:           "Edit " + one,
+		Saved:          "The " + one + " is saved.",
+		DeleteSelected: "Delete the selected " + many + "?",
+		Deleted:        "The " + one + " is deleted.",
+		DeletedHeading: "Deleted " + many,
+		SearchDeleted:  "Search deleted " + many,
+		Restored:       "The " + one + " is restored.",
+		SavedMany:      "{count} " + many + " are saved.",
+		DeletedOne:     "1 " + one + " is deleted.",
+		DeletedMany:    "{count} " + many + " are deleted.",
+		RestoredOne:    "1 " + one + " is restored.",
+		RestoredMany:   "{count} " + many + " are restored.",
+	}
+	if hasRoles {
+		defaults.WhyMissing = "It may have been deleted, or your role may not see it."
+	}
+	for field, text := range reflect.ValueOf(&t).Elem().Fields() {
+		if text.IsZero() {
+			text.Set(reflect.ValueOf(defaults).FieldByIndex(field.Index))
+		}
+	}
+	return t
+}
