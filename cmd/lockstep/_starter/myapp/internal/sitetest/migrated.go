@@ -35,9 +35,9 @@ var migratedOriginal struct {
 	server  *sql.DB // with one connection, whose application_name is that name
 }
 
-// migratedDatabase returns the address of a new database with all tables and triggers. It is a copy, because that is faster than the
+// MigratedDatabase returns the address of a new database with all tables and triggers. It is a copy, because that is faster than the
 // migrations. If there can be no copy, it returns an empty database, which the application then migrates.
-func migratedDatabase(t *testing.T, app App) string {
+func MigratedDatabase(t *testing.T, app App) string {
 	address := os.Getenv("TEST_DATABASE_URL")
 	switch {
 	case InBubble():

@@ -51,7 +51,7 @@ func Open(t *testing.T, app App) Site {
 func OpenOn(t *testing.T, app App, databaseURL string) Site {
 	logToTest(t)
 	if databaseURL == "" {
-		databaseURL = migratedDatabase(t, app)
+		databaseURL = MigratedDatabase(t, app)
 	}
 	mailbox := make(chan Mail, 100)
 	send := func(to, subject, body string) { mailbox <- Mail{to, subject, body} }
