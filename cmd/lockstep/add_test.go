@@ -16,19 +16,14 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
-// Two resources get random edits, random fields and a repair. The previous build stores rows before the migrations, and runs during them.
-func TestEditedResourcesGetFieldsAndRepairs(t *testing.T) {
+// Two resources get random edits and random fields. The previous build stores rows before the migrations, and runs during them.
+func TestEditedResourcesGetFields(t *testing.T) {
 	t.Parallel()
 	first := seedtest.Seed(t)
 	for seed := range seedtest.Rounds(t, 1, 10) {
 		t.Run(fmt.Sprint("seed ", first+seed), func(t *testing.T) { liveSecondMonth(t, rand.New(rand.NewPCG(first+seed, 0))) })
 	}
 }
-
-const (
-	todaysFlash  = " is saved."
-	earlierFlash = " was stored."
-)
 
 func liveSecondMonth(t *testing.T, random *rand.Rand) {
 	s := newApplication.copy(t)
@@ -41,7 +36,6 @@ func liveSecondMonth(t *testing.T, random *rand.Rand) {
 	// The edits of a copy come after the fields. Both orders must give the same lines.
 	later := s.in(t, t.TempDir())
 	later.run("cp -R " + quoteForShell(s.dir) + "/. . && rm -r bin")
-	ownertest.Age(t, s.dir, todaysFlash, earlierFlash)
 	edits := map[string][]ownertest.Edit{}
 	for _, resource := range []string{"products", "invoices"} {
 		edits[resource] = slices.DeleteFunc(slices.Clone(ownertest.Edits), func(ownertest.Edit) bool { return random.IntN(3) == 0 })
@@ -52,8 +46,6 @@ func liveSecondMonth(t *testing.T, random *rand.Rand) {
 			later.generate("--add " + resource + " " + fields)
 		}
 	}
-	s.run("git init -q && git add . && git -c user.name=Test -c user.email=test@example.com -c commit.gpgSign=false commit -q -m Test")
-	s.run("go tool lockstep update")
 	for resource, edits := range edits {
 		later.edit(resource, edits)
 		got, want := s.resource(resource).Lines(), later.resource(resource).Lines()

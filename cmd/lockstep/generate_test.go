@@ -38,6 +38,7 @@ var checkedResources = []string{
 	"--team --history tickets title:string:unique 'client:references?' 'assignee:references:users?' lines.deal:references lines.hours:int",
 	"--team --history --under ticket photos caption:string ticket:references 'image:file:image?'",
 	"--team prints photo:references 'helpers:tags:users?' lines.hours:float 'lines.rate:money?' 'cost:sum:lines.hours*rate'",
+	"--team --under ticket reviews photo:references ticket:references 'note:string?'", // the ticket narrows the photo
 	"--team --history callbacks ticket:references note:text parts.ticket:references parts.hours:int",
 	"--history --under parent folders name:string 'parent:references:folders?' scan:file:image,100kB marks.done:bool 'marks.see:references:folders?'",
 }
@@ -47,7 +48,7 @@ var checkedResources = []string{
 var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
 
 // sameForAllFields matches the generated tests of resources that products and deals stand for.
-var sameForAllFields = regexp.MustCompile(`^TestOnly(Users|Members)CanUseRows$|^TestSelectedRowsAreDeleted$|^TestEditsOfOneRow`)
+var sameForAllFields = regexp.MustCompile(`^TestOnlyUsersCanUseRows$|^TestRoleWithoutARightIsRefused$`)
 
 // generatedApplication follows the guides to teams and to related records, and has fixed and random resources. Its tests include those
 // of _starter/generated and _starter/checks.
@@ -86,7 +87,7 @@ func TestGeneratedCodePassesItsTests(t *testing.T) {
 	var chosen [2]map[string][]string // by database and folder
 	chosen[0], chosen[1] = map[string][]string{}, map[string][]string{}
 	turn := 0
-	for _, folder := range s.buildTests(". ./features/... ./internal/site ./internal/sitetest") {
+	for _, folder := range s.buildTests(". ./features/... ./internal/resource ./internal/site ./internal/sitetest") {
 		isOnBoth := full || !strings.HasPrefix(folder, "./features/") || folder == "./features/products" || folder == "./features/deals"
 		for _, name := range s.testsIn(folder + "/*_test.go") {
 			var databases []int

@@ -15,13 +15,16 @@ const rolesOfClients = "```diff" + `
  //	var RoleTechnician = addRole("technician")
 +var RoleTechnician, RoleAuditor, RoleGuest = addRole("technician"), addRole("auditor"), addRole("guest")
 +++ features/clients/clients.go
--	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayChange = site.ByRole{site.RoleOwner, site.RoleMember}
-+	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor}
-+	MayChange = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
+-	Read:     site.ByRole{site.RoleOwner, site.RoleMember},
+-	Add:      site.ByRole{site.RoleOwner, site.RoleMember},
+-	Change:   site.ByRole{site.RoleOwner, site.RoleMember},
++	Read:     site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor},
++	Add:      site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Change:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
 @@
- 	Readers: MayRead,
-+	Visible: table.Visible{site.RoleTechnician: "c.name LIKE 'T%'"},
+ 		Alias: "c",
++
++		Visible: table.Visible{site.RoleTechnician: "c.name LIKE 'T%'"},
 ` + "```\n"
 
 func (s *shell) addRolesOfClients() {

@@ -8,32 +8,40 @@ import "github.com/lockstep-go/lockstep/internal/testing/manualtest"
 // Neither may read clients or deals. No resource gives a guest a right.
 const furtherRoles = "```diff" + `
 +++ features/tickets/tickets.go
--	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayChange = site.ByRole{site.RoleOwner, site.RoleMember}
-+	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor}
-+	MayChange = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
+-	Read:     site.ByRole{site.RoleOwner, site.RoleMember},
+-	Add:      site.ByRole{site.RoleOwner, site.RoleMember},
+-	Change:   site.ByRole{site.RoleOwner, site.RoleMember},
++	Read:     site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor},
++	Add:      site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Change:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
 @@
- 	Readers: MayRead,
-+	Visible: table.Visible{site.RoleTechnician: "t.assignee_id = ?"},
+ 		History: true,
++		Visible: table.Visible{site.RoleTechnician: "t.assignee_id = ?"},
 +++ features/photos/photos.go
--	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayChange = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayDelete = site.ByRole{site.RoleOwner, site.RoleMember}
-+	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor}
-+	MayChange = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
-+	MayDelete = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
+-	Read:     site.ByRole{site.RoleOwner, site.RoleMember},
+-	Add:      site.ByRole{site.RoleOwner, site.RoleMember},
+-	Change:   site.ByRole{site.RoleOwner, site.RoleMember},
+-	Delete:   site.ByRole{site.RoleOwner, site.RoleMember},
++	Read:     site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor},
++	Add:      site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Change:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Delete:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
 +++ features/callbacks/callbacks.go
--	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayChange = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayDelete = site.ByRole{site.RoleOwner, site.RoleMember}
-+	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor}
-+	MayChange = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
-+	MayDelete = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
+-	Read:     site.ByRole{site.RoleOwner, site.RoleMember},
+-	Add:      site.ByRole{site.RoleOwner, site.RoleMember},
+-	Change:   site.ByRole{site.RoleOwner, site.RoleMember},
+-	Delete:   site.ByRole{site.RoleOwner, site.RoleMember},
++	Read:     site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor},
++	Add:      site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Change:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Delete:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
 +++ features/stages/stages.go
--	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember}
--	MayChange = site.ByRole{site.RoleOwner, site.RoleMember}
-+	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor}
-+	MayChange = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician}
+-	Read:     site.ByRole{site.RoleOwner, site.RoleMember},
+-	Add:      site.ByRole{site.RoleOwner, site.RoleMember},
+-	Change:   site.ByRole{site.RoleOwner, site.RoleMember},
++	Read:     site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician, site.RoleAuditor},
++	Add:      site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
++	Change:   site.ByRole{site.RoleOwner, site.RoleMember, site.RoleTechnician},
 +++ features/scoreboard/scoreboard.go
 -	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember}
 +	MayRead   = site.ByRole{site.RoleOwner, site.RoleMember, site.RoleAuditor}

@@ -84,7 +84,7 @@ func serveForTest(ctx context.Context) error {
 	}()
 	slog.SetLogLoggerLevel(slog.LevelError)
 	if os.Getenv("TEST_SERVER_FAULT") == "true" {
-		clients.List.Definition().LiveQuery.RuleTables = nil
+		clients.Resource.List.Definition().LiveQuery.RuleTables = nil
 	}
 	app := newApp(features)
 	app.fileFolder = os.Getenv("FILE_STORE")

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -112,14 +113,15 @@ func TestMistakeWithAddIsNamedAndChangesNothing(t *testing.T) {
 
 func TestConflictChangesNothingAndPrintsTheLines(t *testing.T) {
 	f := folderWithInvoices(t, "")
-	f.replace(invoicesTemplate, `@ui.FilterBar(list, "Search invoices")`, `<p>No search.</p>`)
-	f.refuses("--add invoices paid:bool", "conflict with the new lines in:\n  "+invoicesTemplate+": templ listPage(",
-		"+++ "+invoicesCode+"\n", "\n+\t\t@ui.CheckField(\"Paid\"", "\n+--add paid:bool\n", "ADD COLUMN paid boolean NOT NULL DEFAULT false")
+	cells := regexp.MustCompile(`(?s)templ cells.*?\n}\n`).FindString(f.files()[invoicesTemplate])
+	f.replace(invoicesTemplate, cells, "var cells = columnsOfTheOffice\n")
+	f.refuses("--add invoices paid:bool", "conflict with the new lines in:\n  "+invoicesTemplate+": ",
+		"+++ "+invoicesCode+"\n", "\n+\t@ui.CheckField(\"Paid\"", "\n+--add paid:bool\n", "ADD COLUMN paid boolean NOT NULL DEFAULT false")
 
 	if err := f.run("--add --force invoices paid:bool", io.Discard); err == nil || !strings.Contains(err.Error(), "the files are written, but") {
 		t.Errorf("with --force, the error is %v", err)
 	}
-	wantWords(t, f.files()[invoicesTemplate], "<<<<<<< yours <p>No search.</p> =======", "@ui.CheckField(")
+	wantWords(t, f.files()[invoicesTemplate], "<<<<<<< yours", "@ui.YesNo(row.Paid)", "@ui.CheckField(")
 	wantWords(t, f.files()[invoicesDefinition]+f.lastMigration(), "--add paid:bool", "CREATE INDEX CONCURRENTLY invoices_by_paid")
 }
 
@@ -155,11 +157,12 @@ func TestCompilerReadsTheChangedFilesAndTheirImporters(t *testing.T) {
 	}
 }
 
-func TestAddedFieldTakesNoTitleAndNoAlias(t *testing.T) {
+func TestAddedFieldTakesNoTitle(t *testing.T) {
 	f := folderWithInvoices(t, "")
 	f.generate("--add invoices name:string service:references lines.hours:int lines.item:string")
 	f.generate("--add invoices lines.name:string parent:references:invoices?")
-	wantWords(t, f.files()[invoicesCode], `db:"subject" fieldtag:"title,`, `db:"item" fieldtag:"title,`, `db:"parent_row.subject"`, "JOIN services service_row")
+	wantWords(t, f.files()[invoicesCode], `db:"subject" fieldtag:"title,`, `db:"item" fieldtag:"title,`,
+		`"parent_id": table.Source{Table: "invoices", Label: "subject"}`)
 	if count := strings.Count(f.files()[invoicesCode], `"title,`); count != 2 {
 		t.Errorf("%d fields are titles", count)
 	}
@@ -169,12 +172,6 @@ func TestTwoAddedReferencesCannotRequireEachOther(t *testing.T) {
 	f := folderWithInvoices(t, "--shared")
 	f.generate("--add invoices service:references")
 	f.refuses("--add services invoice:references", "write 'invoice:references:invoices?'")
-}
-
-func TestAddedReferenceShowsNoLabelOfAnotherTeam(t *testing.T) {
-	f := folderWithInvoices(t, "--team")
-	f.generate("--add invoices parent:references:invoices?")
-	wantWords(t, f.files()[invoicesCode], "ON parent_row.id = i.parent_id AND parent_row.team_id = i.team_id`")
 }
 
 func TestAddWorksWithoutTheTestsAndTheCodeOfTheTemplate(t *testing.T) {

@@ -94,7 +94,7 @@ func TestTablesThatShareAReferredOneDefineItOnce(t *testing.T) {
 		if got := strings.Join(definedTables([]byte(f.files()[definitionsFile])), " "); got != "Artist Album Track" {
 			t.Errorf("the tests get the tables %s", got)
 		}
-		wantWords(t, f.files()["features/tracks/tracks.go"], `"/records/{record_id}/tracks"`)
+		wantWords(t, f.files()["features/tracks/tracks.go"], `resource.UnderPage("album_id", "/records/{record_id}")`)
 		f.refuses("--admin --table Album albums --under artist", "give that table a screen with --page first")
 		f.refuses("--admin reviews record:references", "cannot refer to Album")
 		f.refuses("--admin reviews track:references", "cannot refer to Track")
@@ -267,8 +267,9 @@ func TestTypesOfPostgreSQLBecomeFields(t *testing.T) {
 		CREATE TABLE early_sale PARTITION OF sale FOR VALUES FROM (1) TO (9)`)
 	wantWords(t, f.adopt("--shared --table film films"), "age is only shown", "n is only shown", "words is left out")
 	wantWords(t, f.files()["features/films/films.go"], "Key: table.UUIDKey", `{ "words": "''", }`, `{ "film_title_key": "title", "year_check": "made", }`,
-		"from -32,768 to 32,767", "Enter 1 to 20 characters.", `[]string{"G", "PG-13"}`, "title,line,padded,", `"utc,filter,sort,export" label:"Shown (UTC)"`)
-	wantWords(t, f.files()["features/films/films.templ"], `Row{ Rating: "PG-13", }`, `@ui.ReadOnlyField("Age"`)
+		"from -32,768 to 32,767", "Enter 1 to 20 characters.", `[]string{"G", "PG-13"}`, `Row{ Rating: "PG-13", }`,
+		"title,line,padded,", `"utc,filter,sort,export" label:"Shown (UTC)"`)
+	wantWords(t, f.files()["features/films/films.templ"], `@ui.ReadOnlyField("Age"`)
 	wantWords(t, f.adopt("--shared --table sale sales"), "the highest one plus 1")
 	f.refuses("--shared --table early_sale early_sales", "a partition of sale")
 }

@@ -58,7 +58,7 @@ func filesOf(feature string) string {
 
 // recordOf returns the names of the files that the first resource has in .lockstep, each with a space after it.
 func recordOf(resource string) string {
-	return strings.ReplaceAll(recordsFolder+"/.gitattributes X/definition X/rendered ", "X", recordsFolder+"/"+resource)
+	return strings.ReplaceAll(recordsFolder+"/.gitattributes X/definition ", "X", recordsFolder+"/"+resource)
 }
 
 func (f folder) files() map[string]string {
@@ -250,11 +250,7 @@ func TestReferenceShowsTheTitleOfItsRow(t *testing.T) {
 	parts := strings.Replace(f.files()["features/parts/parts.go"], "title,", "", 1)
 	f.write("features/parts/parts.go", strings.Replace(parts, `db:"price" fieldtag:"`, `db:"price" fieldtag:"title,`, 1))
 	f.generate("kits level:references part:references")
-	for _, want := range []string{`[value.Enum]("kit_level_choices"`, `db:"l.grade"`, `[value.Money]("kit_part_choices"`, `db:"p.price"`} {
-		if code := f.files()["features/kits/kits.go"]; !strings.Contains(code, want) {
-			t.Errorf("kits.go lacks %s:\n%s", want, code)
-		}
-	}
+	wantWords(t, f.files()["features/kits/kits.go"], "Level value.Enum ", `"levels", Label: "grade"}`, "Part *value.Money ", `"parts", Label: "price"}`)
 }
 
 func TestApplicationWithoutPackageSiteIsToldHowToGetIt(t *testing.T) {
@@ -268,12 +264,10 @@ func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
 	earlier, err := starter.Starter{Files: map[string][]byte{"main.go": nil}}.Record()
 	must(t, err)
 	for _, c := range []struct{ file, declaration, name string }{
-		{"internal/site/rowscope.go", "func ", "InAnyScope"},
+		{"internal/resource/parts.go", "func ", "Export"},
 		{"internal/sitetest/steps.go", "func (s Site) ", "Download"},
 		{"internal/ui/field.templ", "templ ", "MoneyField"},
-		{"internal/ui/link.go", "func (l Link) ", "With"},
-		{"internal/site/forfeatures.go", "func (a *App) ", "Tables"},
-		{"internal/site/feature.go", "\t", "CSVImport"},
+		{"internal/resource/pages.go", "\t", "With"},
 		{"internal/value/money.go", "type ", "Money"},
 	} {
 		f := newFolder(t)
@@ -333,7 +327,7 @@ func TestReferenceFollowsHandWrittenMigrations(t *testing.T) {
 	f.refuses("visits store:references", "no migration creates")
 	f.generate("visits shop:references")
 	files := f.files()
-	wantWords(t, files["features/visits/visits.go"], `site.PerOwner, table.Source{ Table: "shops", Label: "title", }`)
+	wantWords(t, files["features/visits/visits.go"], `table.Source{Table: "shops", Label: "title"}`)
 	if files["migrations/21000101000000_visits.sql"] == "" {
 		t.Errorf("the files are %v", slices.Sorted(maps.Keys(files)))
 	}

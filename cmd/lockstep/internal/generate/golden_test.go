@@ -35,7 +35,7 @@ var goldenCommands = map[string]struct {
 	},
 	"team-dialog": {
 		[]string{"--team --page customers name:string", "--team --under customer sites name:string customer:references"},
-		"--team calls subject:string site:references",
+		"--team calls subject:string customer:references site:references",
 	},
 	"table":             {[]string{"--shared --page --table Artist artists"}, "--shared --table Album albums --under artist"},
 	"table-without-add": {nil, "--admin --table Artist artists"},
@@ -56,8 +56,7 @@ func TestCommandsWriteTheGoldenFiles(t *testing.T) {
 			// The ending .txt hides the files from gofmt and templ.
 			got := map[string]string{"output.txt": "$ lockstep generate " + c.line + "\n" + run(c.line)}
 			for name, content := range f.files() {
-				isInternal := strings.HasPrefix(name, recordsFolder) && filepath.Base(name) != "definition"
-				if content != before[name] && name != "main.go" && !strings.HasSuffix(name, "_templ.go") && !isInternal {
+				if content != before[name] && name != "main.go" && !strings.HasSuffix(name, "_templ.go") && name != recordAttributes.name {
 					got[filepath.Base(name)+".txt"] = content
 				}
 			}

@@ -13,17 +13,10 @@ func TestQueryWithAKeyReadsOnlyRowsOfItsOwner(t *testing.T) {
 	f.generate("deals client:references")
 	f.generate("stays room:references")
 	f.generate("calls deal:references stay:references room:references parent:references:calls?")
-	f.has("features/calls/calls.go",
-		"LEFT JOIN deals d ON d.id = c.deal_id AND d.owner || '' = c.owner`",
-		"LEFT JOIN rooms r ON r.id = c.room_id`",
-		"LEFT JOIN calls p ON p.id = c.parent_id AND p.owner || '' = c.owner`",
-		`db:"(SELECT name FROM clients WHERE id = d.client_id AND owner || '' = d.owner)"`,
-		`db:"(SELECT name FROM rooms WHERE id = s.room_id)"`,
-		`Label: "(SELECT name FROM clients WHERE id = deals.client_id AND owner || '' = deals.owner)"`)
 	wantWords(t, f.files()["features/calls/calls.go"],
-		`deals.owner)", Reads: map[string]string{ "clients": "owner", }, })`,
-		`stays.room_id)", Reads: map[string]string{ "rooms": "", }, })`,
-		`{ Table: "rooms", Label: "name", IsShared: true, })`)
+		`Label: "(SELECT name FROM clients WHERE id = deals.client_id AND owner || '' = deals.owner)", Reads: map[string]string{ "clients": "owner", },`,
+		`stays.room_id)", Reads: map[string]string{ "rooms": "", },`,
+		`{Table: "rooms", Label: "name", IsShared: true}`)
 }
 
 func TestOutputNamesEachTableWithoutAKey(t *testing.T) {

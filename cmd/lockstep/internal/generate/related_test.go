@@ -1,6 +1,9 @@
 package generate
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestMistakeWithPagesLinesOrFilesIsNamed(t *testing.T) {
 	f := newFolder(t)
@@ -43,7 +46,7 @@ func TestPageIsFoundUnderTheNamesThatPeopleType(t *testing.T) {
 		"checks tool:references:equipment --under equipment": "features/checks/checks.go",
 	} {
 		f.generate(line)
-		f.has(file, `"/equipment/{device_id}/`, `a.RowPage("equipment"))`)
+		f.has(file, `resource.UnderPage("tool_id", "/equipment/{device_id}")`)
 	}
 }
 
@@ -52,13 +55,13 @@ func TestPageOfAResourceWithoutARecordGetsATab(t *testing.T) {
 	f.generate("--page customers name:string")
 	f.remove(recordFolder("customers"))
 	f.generate("calls subject:string customer:references --under customer")
-	f.has("features/calls/calls.go", `"/customers/{customer_id}/calls", a.RowPage("customers")`)
+	f.has("features/calls/calls.go", `resource.Under("customer_id")`)
 }
 
 func TestLinesGetNamesThatTheResourceLeavesFree(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--page plans name:string features.kind:enum:a,b rows.size:int taxes.rate:float")
-	f.has("features/plans/plans.go", "Features []FeatureLine", "var featureLineKindValues", "var rowLineRows", "var taxRows = table.NewLines[Tax]")
+	f.has("features/plans/plans.go", "Features []FeatureLine", "var featureLineKindValues", "table.NewLines[RowLine]", "table.NewLines[Tax]")
 	f.refuses("bills line_unit:enum:a,b lines.unit:enum:a,b", "the identifier lineUnitValues twice")
 }
 
@@ -77,7 +80,32 @@ func TestFileTakesItsLimitsAsPeopleTypeThem(t *testing.T) {
 func TestPageShowsAllThatItsTitleCannot(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--page memos body:text")
-	f.has("features/memos/memos.templ", `@ui.Fact("Body", row.Body)`)
+	f.has("features/memos/memos.templ", `@c.Fact("Body", row.Body)`)
 	f.generate("--page --under memo payments memo:references paid:bool amount:money")
-	f.has("features/payments/payments.templ", `@c.Title("Amount"`, `@c.Link("Memo"`)
+	f.has("features/payments/payments.templ", `@c.Title("Amount"`, `@c.Reference("Memo"`)
+}
+
+func TestReferenceIsNarrowedOnlyIfItsTableIsUnderAnotherOfTheRow(t *testing.T) {
+	f := newFolder(t)
+	f.generate("--page customers name:string")
+	f.generate("--under customer sites name:string customer:references")
+	f.generate("contacts name:string customer:references")
+	for line, want := range map[string]string{
+		"invoices customer:references site:references":                                `NarrowedBy: "customer_id", Reads`,
+		"orders buyer:references:customers site:references":                           `NarrowedBy: "buyer_id", NarrowedColumn: "customer_id",`,
+		"bills payer:references:customers customer:references site:references":        `NarrowedBy: "customer_id", Reads`,
+		"trips name:string stops.customer:references stops.site:references":           `NarrowedBy: "customer_id", Reads`,
+		"swaps giver:references:customers taker:references:customers site:references": "",
+		"visits site:references":                       "",
+		"calls customer:references contact:references": "",
+	} {
+		f.generate(line)
+		feature, _, _ := strings.Cut(line, " ")
+		code := f.files()["features/"+feature+"/"+feature+".go"]
+		if wantWords(t, code, want); want == "" && strings.Contains(code, "NarrowedBy") {
+			t.Errorf("%s narrows a reference:\n%s", line, code)
+		}
+	}
+	f.generate("--add visits customer:references")
+	wantWords(t, f.files()["features/visits/visits.go"], `NarrowedBy: "customer_id"`)
 }

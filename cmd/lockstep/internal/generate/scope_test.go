@@ -62,7 +62,7 @@ func TestOnlyAdminsAreOfferedTheUsersOfAllTeams(t *testing.T) {
 		CREATE TABLE lockstep_row_changes (n integer); CREATE TABLE goose_db_version AS SELECT 1 AS version_id`)
 	f.migrate(map[string]bool{})
 	f.adopt("--shared --table Shift shifts")
-	if code := f.files()["features/shifts/shifts.go"]; code == "" || strings.Contains(code, "NewChoices") {
+	if code := f.files()["features/shifts/shifts.go"]; code == "" || strings.Contains(code, "table.Source") {
 		t.Errorf("the screen of an existing table is:\n%s", code)
 	}
 }
@@ -72,12 +72,13 @@ func TestTeamsAreNotAddedWhileAFormOffersAllUsers(t *testing.T) {
 	f := newFolder(t)
 	f.generate("--admin badges user:references")
 	f.generate("todos title:string user:references")
-	f.refuses(firstOfATeam, "all teams:\n  \"todo_user_choices\", in "+code+"\nRemove")
+	f.refuses(firstOfATeam, "all teams:\n  a table.Source in "+code+"\nRemove")
 
-	f.write(code, strings.Replace(f.files()[code], "site.IsSignedIn(ctx)", "site.UserOf(ctx).Admin", 1))
+	f.replace(code, "Add:      resource.SignedIn", "Add:      resource.Admins")
+	f.refuses(firstOfATeam, code)
+	f.replace(code, "Change:   resource.SignedIn", "Change:   resource.Admins")
 	f.generate(firstOfATeam)
 	f.generate("--add todos note:text") // its record still has the field
-	f.wantNoRepairs()
 }
 
 func TestTableThatIsOnlyNamedTeamsIsOrdinary(t *testing.T) {
@@ -110,5 +111,5 @@ func TestLabelFollowsOnlyReferencesThatStayInTheTeam(t *testing.T) {
 		CREATE TABLE public (id text, firm text REFERENCES teams, client_id text REFERENCES clients, code text);`)
 	f.generate("--team calls deal:references a:references:loose b:references:public")
 	wantWords(t, f.files()["features/calls/calls.go"], `id = deals.client_id AND team_id = deals.team_id)", Reads: map[string]string{ "clients": "team_id", }`,
-		`{ Table: "loose", Label: "code", }`, `{ Table: "public", Label: "code", IsShared: true, }`)
+		`{Table: "loose", Label: "code"}`, `{Table: "public", Label: "code", IsShared: true}`)
 }

@@ -32,7 +32,7 @@ func TestColorOfAValueFollowsItsMeaning(t *testing.T) {
 	f := newFolder(t)
 	f.generate("jobs name:string status:enum:new,scheduled,done,cancelled")
 	f.has("features/jobs/jobs.go", `ui.Colors{"new": ui.Gray, "scheduled": ui.Blue, "done": ui.Green, "cancelled": ui.Red}`)
-	f.generate("moods name:enum:good,bad lines.level:enum:low,high")
+	f.generate("moods name:enum:good,bad")
 	if code := f.files()["features/moods/moods.go"]; strings.Contains(code, "ui.Colors") {
 		t.Errorf("there are colors that no cell uses:\n%s", code)
 	}

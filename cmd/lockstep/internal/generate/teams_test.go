@@ -173,10 +173,10 @@ func TestMigrationsOfTeamsFollowADroppedTableOfTheirName(t *testing.T) {
 func TestTeamsAskForAnUpdateOfWhatLacksAName(t *testing.T) {
 	f := newFolder(t)
 	f.generate(firstOfATeam)
-	f.write("internal/site/team.go", strings.ReplaceAll(f.files()["internal/site/team.go"], "TeamSenders", "other"))
-	f.refuses("--team offers name:string", "team.go: TeamSenders\nThey were deleted or renamed")
+	f.replace("internal/resource/team.go", "var Members", "var other")
+	f.refuses("--team offers seller:references:users", "team.go: Members\nThey were deleted or renamed")
 	earlier, err := starter.Starter{Files: map[string][]byte{"internal/site/team.go": nil}}.Record()
 	must(t, err)
 	f.write(starter.TeamsRecordFile, string(earlier))
-	f.refuses("--team offers name:string", `earlier files of teams. Run "go tool lockstep update"`)
+	f.refuses("--team offers seller:references:users", `earlier files of teams. Run "go tool lockstep update"`)
 }

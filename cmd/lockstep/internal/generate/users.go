@@ -30,7 +30,7 @@ func (app *application) checkNoFormOffersAllUsers() error {
 		asksForAdmin := func(other source) bool {
 			return path.Dir(other.name) == path.Dir(s.name) && !other.isTest() && bytes.Contains(other.content, []byte(".Admin"))
 		}
-		if s.isTest() || slices.ContainsFunc(app.sources, asksForAdmin) {
+		if s.isTest() || slices.ContainsFunc(app.sources, asksForAdmin) && !slices.ContainsFunc(declarationsIn(s.syntax), declaration.hasFormForAll) {
 			continue
 		}
 		for node := range ast.Preorder(s.syntax) {
@@ -45,6 +45,14 @@ func (app *application) checkNoFormOffersAllUsers() error {
 	return fmt.Errorf("nothing has changed, because --team adds teams to the application, and these choices would list the users of all teams:\n  %s\n"+
 		"Remove their fields, or give the rights of their features only to admins, as resource.Admins does. "+
 		"With owners, a Where in the table.Source can narrow them instead. Then run the command again", strings.Join(found, "\n  "))
+}
+
+// hasFormForAll reports whether each user gets a dialog of the resource.
+func (d declaration) hasFormForAll() bool {
+	return slices.ContainsFunc([]string{"Add", "Change"}, func(right string) bool {
+		value := valueIn(d.call, "resource.Def", right)
+		return value != nil && types.ExprString(value) == "resource.SignedIn"
+	})
 }
 
 // offersAllUsers reports whether a literal is a table.Source for the table users, without a condition.

@@ -112,3 +112,19 @@ func TestConflictIsNamedAfterItsDeclaration(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestStrictMergeCombinesOnlyChangesOfDifferentPlaces(t *testing.T) {
+	for name, c := range map[string][4]string{ // old, own, next and the result, or "" for a conflict
+		"different places":      {"a|b|c", "A|b|c", "a|b|C", "A|b|C"},
+		"the same change":       {"a|z", "a|x|z", "a|x|z", "a|x|z"},
+		"alignment":             {"A int|B int|z", "A    int|Long int|B    int|z", "A int|B int|Z", "A    int|Long int|B    int|Z"},
+		"at one place":          {"a|z", "a|own|z", "a|new|z", ""},
+		"other words of a line": {"f(a, 1)", "f(b, 1)", "f(a, 2)", ""},
+		"in a guarded place":    {"a|b", "if x {|>a|>b|}", "a|new|b", ""},
+	} {
+		got, isClean := Strict("f.txt", []byte(lines(c[0])), []byte(lines(c[1])), []byte(lines(c[2])))
+		if isClean != (c[3] != "") || isClean && string(got) != lines(c[3]) || isClean == strings.Contains(string(got), firstMarker) {
+			t.Errorf("%s: got\n%s", name, got)
+		}
+	}
+}

@@ -46,6 +46,9 @@ func Package(old, own, next Files) []File {
 	return files
 }
 
+// noImports stands for a block of imports during a merge, so that no new line gets into it.
+const noImports = "import ()\n"
+
 // rendering has two versions of a generated file.
 type rendering struct{ name, old, next string }
 
@@ -57,7 +60,7 @@ type ownPackage struct {
 
 // merge first merges each declaration that it finds by its name, and then the rest. It returns false if that rest has no file.
 func (p *ownPackage) merge(r rendering) bool {
-	old, next := importBlock.ReplaceAllString(r.old, ""), importBlock.ReplaceAllString(r.next, "")
+	old, next := importBlock.ReplaceAllString(r.old, noImports), importBlock.ReplaceAllString(r.next, noImports)
 	oldDeclarations, nextDeclarations := declarationsOf(old), declarationsOf(next)
 	home := p.homeOf(r.name, oldDeclarations)
 	for _, name := range slices.Sorted(maps.Keys(oldDeclarations)) {
@@ -78,7 +81,11 @@ func (p *ownPackage) merge(r rendering) bool {
 	case home == "":
 		return false
 	default:
-		p.texts[home], p.sources[home] = Text(old, own, next), r
+		merged := Text(old, importBlock.ReplaceAllString(own, noImports), next)
+		for _, imports := range importBlock.FindAllString(own, -1) {
+			merged = strings.Replace(merged, noImports, imports, 1)
+		}
+		p.texts[home], p.sources[home] = merged, r
 	}
 	return true
 }

@@ -1,10 +1,9 @@
-// Package ownertest edits a generated resource as its owner would, for the tests of "generate --add" and of "lockstep update".
+// Package ownertest edits a generated resource as its owner would, for the tests of "generate --add".
 package ownertest
 
 import (
 	"fmt"
 	"go/format"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -43,22 +42,18 @@ var Edits = []Edit{
 		{template, `(?s)(templ cells.*?\n)\}\n`, "$1\tif row.AnswerOfTheOwner > 99 {\n\t\t@c.Text(\"Answer\", \"\", \"many\")\n\t}\n}\n", ""},
 	}},
 	{"own filter", []step{
-		{code, `(?s)(type Filter struct.*?\n)\}\n`, "$1\tRecent string\n}\n", ""},
-		{code, `(?s)(func filterOf.*?\n)\t\}\n`, "$1\t\tRecent: web.PageURL(r).Query().Get(\"recent\"),\n\t}\n", ""},
-		{code, `\treturn link\n`, "\tlink = link.With(\"recent\", f.Recent)\n$0", ""},
-		{code, `\treturn q\n`, "\tif f.Recent == \"yes\" {\n\t\tq.Where(`1 = 1`)\n\t}\n$0", ""},
-		{template, `(\t+)(@ui.FilterBar\(.*\))(?: \{\n((?s:.*?))\t+\})?\n`, "$1$2 {\n$3$1\t@ui.FilterTabs(list, \"Recent\", \"recent\", ui.YesOrNo)\n$1}\n", ""},
+		{code, `\t"github.com/lockstep-go/lockstep/actors"\n`, "\t\"net/url\"\n\n$0", ""},
+		{code, `\t\tresource.Export,\n`, "$0\t\tresource.Tabs(\"Recent\", \"recent\", \"yes\"),\n", ""},
+		{code, `\tWith: `, "\tQuery: func(q *table.Query[Row], address url.Values) {\n\t\tif address.Has(\"recent\") {\n\t\t\tq.Where(`1 = 1`)\n\t\t}\n\t},\n$0", ""},
 	}},
-	{"other words", []step{{template, `"Search [\w ]+"`, `"Find one"`, ""}, {template, `"Export"`, `"Download"`, ""}}},
-	{"input in a block", []step{{template, `\t\t(@ui.TextField.*ui.Autofocus.*\n)`, "\t\tif row.ID != \"locked\" {\n\t\t\t$1\t\t}\n", ""}}},
-	{"hint in the dialog", []step{{template, `(?s)(templ fields.*?\n)\t\}\n\}\n`, "$1\t\t<p>Ask the office.</p>\n\t}\n}\n", ""}}},
-	{"own route", []step{{code, `(?s)(func routes.*?\n)\}\n`, "$1\tr.Get(\"/help-with-PACKAGE\", http.NotFound)\n}\n", ""}}},
-	{"own rule", []step{{code, `\tRules: \[\]actors.Rule\{\n`, "\t// The office has agreed to these rights.\n$0", ""},
-		{code, `Senders\(Delete, (\S+)\),\n`, "Senders(Delete, $1), // only the office\n", ""}}},
+	{"other words", []step{{code, `\tFields: +fields,\n`, "$0\tTexts: resource.Texts{Search: \"Find one\"},\n", ""}}},
+	{"input in a block", []step{{template, `\t(@ui.TextField.*ui.Autofocus.*\n)`, "\tif row.ID != \"locked\" {\n\t\t$1\t}\n", ""}}},
+	{"hint in the dialog", []step{{template, `(?s)(templ fields.*?\n)\}\n`, "$1\t<p>Ask the office.</p>\n}\n", ""}}},
+	{"own right", []step{{code, `\tDelete: .*,\n`, "\t// The office has agreed to this right.\n$0", ""}, {code, `(\tChange: .*,)\n`, "$1 // only the office\n", ""}}},
 	{"no import of values", []step{{template, `\t@c.Number\("Price".*\n`, "", ""}}},
 	{"own test", []step{{test, `\z`, "\nfunc TestOwnRowsExist(t *testing.T) {\n\ts, _, _ := siteWithRows(t)\n\tsitetest.Want(t, \"rows\", s.Count(`PACKAGE`), 30)\n}\n", ""}}},
 	{"deleted test", []step{{test, `(?s)func TestListFollowsItsAddress.*?\n\}\n\n`, "", ""}}},
-	{"query first", []step{{code, `(?s)(\n// Filter is the state.*?)(\nfunc \(f Filter\) query.*?\n\}\n)`, "$2$1", ""}}},
+	{"declaration first", []step{{code, `(?s)(\n// Row is a row.*?)(\nvar Resource = .*?\n\}\)\n)`, "$2$1", ""}}},
 	{"checks in a file", []step{{code, `(?s)\nfunc \(in Row\) Validate.*?\n\}\n`, "", "checks.go"}}},
 	{"dialog in a file", []step{{template, `(?s)\ntempl fields.*?\n\}\n`, "", "dialog.templ"}}},
 }
@@ -150,31 +145,6 @@ func (r Resource) Write(t *testing.T, folder string) {
 	t.Helper()
 	for name, text := range r {
 		must(t, os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666))
-	}
-}
-
-// Age makes an application look as if an earlier generator had written its resources. That has written earlier in place of today.
-func Age(t *testing.T, application, today, earlier string) {
-	t.Helper()
-	age := func(content []byte) []byte { return []byte(strings.ReplaceAll(string(content), today, earlier)) }
-	root := os.DirFS(application)
-	for _, pattern := range []string{"features/*/*", ".lockstep/resources/*/*"} {
-		names, err := fs.Glob(root, pattern)
-		must(t, err)
-		for _, name := range names {
-			content, err := fs.ReadFile(root, name)
-			must(t, err)
-			if entries, err := starter.ReadArchive(content); err != nil {
-				content = age(content)
-			} else {
-				for entry, text := range entries {
-					entries[entry] = age(text)
-				}
-				content, err = starter.Archive(entries)
-				must(t, err)
-			}
-			must(t, os.WriteFile(filepath.Join(application, name), content, 0o666))
-		}
 	}
 }
 

@@ -63,7 +63,7 @@ func (r repository) commitsOf(ctx context.Context, name string) ([]string, error
 
 // filesWithMarkers returns the files that have a conflict of an update.
 func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
-	pattern := "^>>>>>>> (" + merge.NextLabel + "|new starter)" // the second is that of an update by 0.7
+	pattern := "^(<<<<<<< " + merge.OwnLabel + "|>>>>>>> " + merge.NextLabel + ")"
 	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-E", "-e", pattern, "--", ".", ":!vendor")
 	if exitCode(err) == 1 {
 		return nil, nil

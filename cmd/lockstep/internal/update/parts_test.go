@@ -41,7 +41,7 @@ func TestFilesOfTeamsGetTheirRepairs(t *testing.T) {
 	for name, c := range map[string]struct{ own, want, line, repair string }{
 		"as written": {plain, withRepair, "updated   members", "\nBuilding"},
 		"edited":     {withOwn, withBoth, "merged    members", "\nBuilding"},
-		"conflict":   {"a\nb\nOWN\n", "a\nb\n<<<<<<< yours\nOWN\n=======\nREPAIR\n>>>>>>> new starter\n", "CONFLICT  members", "  NOT COMPLETE"},
+		"conflict":   {"a\nb\nOWN\n", "a\nb\n<<<<<<< yours\nOWN\n=======\nREPAIR\n>>>>>>> new code\n", "CONFLICT  members", "  NOT COMPLETE"},
 		"deleted":    {"", "", "skipped   members", "  NOT APPLIED to members"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -3,7 +3,6 @@ package resource
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"regexp"
 	"slices"
@@ -161,26 +160,6 @@ func (c *core) allowRequest(r *http.Request, right Right) error {
 	return c.allow(r.Context(), c.place.scopeOf(r), right)
 }
 
-// need stops the program at its start unless a condition holds.
-func (c *core) need(holds bool, format string, args ...any) {
-	if !holds {
-		panic(c.mistake(format, args...).Error())
-	}
-}
-
-func (c *core) mistake(format string, args ...any) error {
-	return fmt.Errorf("resource %s: %s", c.def.Plural, fmt.Sprintf(format, args...))
-}
-
-// needField returns the field that a part names.
-func (c *core) needField(part, name string, kind table.FieldKind) table.Field {
-	f, err := c.fields.find(c, part, name, kind)
-	if err != nil {
-		panic(err.Error())
-	}
-	return f
-}
-
 func (c *core) hasFiles() bool {
 	return slices.ContainsFunc(c.fields, func(f table.Field) bool { return f.Kind == table.FileField })
 }
@@ -208,18 +187,4 @@ func (all fields) named(name string) table.Field {
 		return all[i]
 	}
 	return table.Field{}
-}
-
-// find returns the field of a kind that a call names, or else an error with those that it could name.
-func (all fields) find(c *core, call, name string, kind table.FieldKind) (table.Field, error) {
-	if f := all.named(name); f.Kind == kind {
-		return f, nil
-	}
-	fitting := []string{}
-	for _, f := range all {
-		if f.Kind == kind {
-			fitting = append(fitting, f.Name)
-		}
-	}
-	return table.Field{}, c.mistake("%s needs a field of the kind %s, and %q is none of %q", call, kind, name, fitting)
 }

@@ -20,14 +20,16 @@ import (
 // Form has the inputs that need choices or an address. Package ui has the others.
 type Form struct {
 	View View
-	row  anyRow
+
+	row     anyRow
+	isCheck bool // the program is starting, and cannot read choices yet
 }
 
 // Reference chooses a row for one of the References of the table or of its lines. The id and the title are the stored ones.
 func (f Form) Reference(label, name, id string, title any, attributes ...templ.Attributes) templ.Component {
 	at := f.locate(name)
 	field, err := at.fields.find(f.View.core, "Form.Reference", at.name, table.ReferenceField)
-	if err != nil {
+	if err != nil || f.isCheck {
 		return failure(err)
 	}
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
@@ -42,7 +44,7 @@ func (f Form) Reference(label, name, id string, title any, attributes ...templ.A
 
 // Tags chooses any number of rows for one of the Tags of the table.
 func (f Form) Tags(label, name string, ids []string, stored []views.Choice, attributes ...templ.Attributes) templ.Component {
-	if _, err := f.View.core.fields.find(f.View.core, "Form.Tags", name, table.TagsField); err != nil {
+	if _, err := f.View.core.fields.find(f.View.core, "Form.Tags", name, table.TagsField); err != nil || f.isCheck {
 		return failure(err)
 	}
 	return ui.TagsField(label, name, ids, stored, f.View.core.choices[name](f.View.Scope, ""), attributes...)

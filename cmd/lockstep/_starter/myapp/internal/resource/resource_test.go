@@ -123,6 +123,17 @@ func TestMistakeStopsTheStartAndNamesTheFix(t *testing.T) {
 	wrongTab := define(with(resource.UnderPage("test_shelf_id", "/test-shelves/{shelf_id}")))
 	app := open(t, shelves).App.(*site.TestApp).App
 	wantPanic(t, "that page is /test-shelves/{test_shelf_id}", func() { wrongTab.Routes(app, chi.NewRouter()) })
+
+	wrongCell := define(func(_ *resource.Def, p *resource.Pages[book]) {
+		p.Cells = func(c resource.Cells, row book) templ.Component { return c.File("Cover", "jacket", row.Cover) }
+	})
+	wantPanic(t, `"jacket" is none of ["cover"]`, func() { wrongCell.Routes(app, chi.NewRouter()) })
+	wrongInput := define(func(_ *resource.Def, p *resource.Pages[book]) {
+		p.Fields = func(f resource.Form, row book) templ.Component {
+			return templ.Join(bookFields(f, row), f.Reference("Box", "box", row.BoxID, row.Box))
+		}
+	})
+	wantPanic(t, `Form.Reference needs a field of the kind reference, and "box"`, func() { wrongInput.Routes(app, chi.NewRouter()) })
 }
 
 func wantPanic(t *testing.T, want string, call func()) {

@@ -25,6 +25,7 @@ type listRoute struct {
 }
 
 func (c *core) routes(a *site.App, all chi.Router) {
+	c.checkTemplates()
 	r := c.place.enter(a, all)
 	c.mountList(a, r, listRoute{c.place.route(c.page()), c.showList})
 	for _, parent := range c.parents {

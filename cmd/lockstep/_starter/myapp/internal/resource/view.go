@@ -192,7 +192,7 @@ func onlyIf(condition bool, component templ.Component) templ.Component {
 	return component
 }
 
-// failure is a component whose render fails.
+// failure is a component that renders nothing, and returns an error or nil.
 func failure(err error) templ.Component {
 	return templ.ComponentFunc(func(context.Context, io.Writer) error { return err })
 }

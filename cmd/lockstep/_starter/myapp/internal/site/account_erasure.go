@@ -141,4 +141,3 @@ func (a *App) erasePartOfHistory(ctx context.Context, tx *sql.Tx, user ErasedUse
 	}
 	return nil
 }
-
