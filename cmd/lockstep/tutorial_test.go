@@ -61,6 +61,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	recipe := readFile(t, "../../docs/recipes/admin-table.md")
 	s.followPage(tutorial)
 	s.followPage(recipe)
+	s.followPage(readFile(t, "../../docs/reference/resource.md"))
 	s.followPage(openID)
 	s.run(copyCommand.FindString(secondFactor))
 	s.followPage(secondFactor)
@@ -156,8 +157,9 @@ func (s *shell) followPage(page string) {
 
 // addProduct uses the screens of the tutorial.
 func addProduct(page *webtest.Page) {
-	page.Goto("/categories?new=1")
-	page.Form("dialog form").Fill("name", "Tea").Press("Add category")
+	page.Goto("/categories")
+	page.Form("main form").Fill("name", "Tea").Press("Add category")
+	page.WaitText("main li", "Tea")
 	page.Goto("/products?new=1")
 	form := page.Form("dialog form").Fill("name", "Sencha").Fill("price", "9.50").Fill("stock", "7").Fill("supplier", "Acme")
 	form.Choose("category_id", "", "Tea").Press("Add product")

@@ -34,7 +34,7 @@ var applicationOf07 = &application{make: func(t *testing.T) *shell {
 	s := newShell(t)
 	s.createWith(releasetest.Tree(t, releasetest.Release07))
 	s.generateBesideChat("features/chat/chat.go", "--history "+sharedProducts, "--add products 'note:text?'", "--page "+teamClients,
-		"--team --under client deals title:string client:references 'scan:file?' lines.price:money 'lines.product:references?'")
+		"--team --page --under client deals title:string client:references 'scan:file?' lines.price:money 'lines.product:references?'")
 	s.storeData(true)
 	s.run("go mod edit -replace=" + lockstepModule + `="$CHECKOUT" && go mod tidy && git init -q && ` + commitAll + " && git tag released")
 	return s
@@ -82,8 +82,8 @@ const ownChanges = "```diff" + `
 +	p.Check("name", in.Name != "Coffee", "own", "We sell only tea.")
 ` + "```\n"
 
-// This test covers each change of the starter and of the generator since the last release. An application must end as a new one, apart from
-// ownChanges, and need no hand.
+// This test covers each change of the starter since the last release. An application must end as a new one, apart from ownChanges and its
+// features, and need no hand. The clients are then converted, and the deals keep their tab on that page.
 func TestUpdateBringsAnApplicationOf07ToTodaysStarter(t *testing.T) {
 	t.Parallel()
 	releasetest.Tree(t, releasetest.Release07) // skips the test if the history lacks the release
@@ -100,9 +100,12 @@ func TestUpdateBringsAnApplicationOf07ToTodaysStarter(t *testing.T) {
 	}
 	s.wantTodaysStarters("main.go", "internal/site/app.go", "internal/site/feature.go", "internal/site/session.go", "internal/site/layout.templ",
 		"internal/site/team_roles.go")
-	s.generate("reviews text:text product:references")
+	s.run("git diff --exit-code HEAD -- .lockstep/resources features/clients features/deals features/products")
+	s.wantFailure("go tool lockstep generate --add clients phone:string", `"Convert a feature"`)
+	s.run("rm -r features/clients && " + regexp.MustCompile(`features/clients: (.*)`).FindStringSubmatch(out)[1])
+	s.generate("--add clients 'phone:string?'", "reviews text:text product:references", "--team --under deal notices text:string deal:references")
 	s.run(`cp "$CHECKOUT"/cmd/lockstep/testdata/company_test.go.txt features/reviews/company_test.go`)
-	s.wantWorkingApplication("*_test.go features/[dr]*/*_test.go internal/site/team_test.go")
+	s.wantWorkingApplication("*_test.go features/[dr]*/*_test.go features/notices/*_test.go internal/site/team_test.go")
 
 	next := s.serve()
 	chat := signIn(previous.Site).Get("/")
@@ -113,6 +116,11 @@ func TestUpdateBringsAnApplicationOf07ToTodaysStarter(t *testing.T) {
 	page.Form("dialog form").Fill("name", "Coffee").Press("Add product")
 	if text := page.Text("dialog"); !strings.Contains(text, "We sell only tea.") {
 		t.Errorf("the owner's check is lost, and the dialog shows %q", text)
+	}
+	ada := signIn(next.Site)
+	tab := ada.Load(ada.Load(s.env["CLIENTS"]).Find("tbody th a")[0].Attr("href"))
+	if got := tab.Text("h1") + ": " + tab.Text("main a.primary"); got != "Teahouse: New deal" {
+		t.Errorf("the page of the converted client shows %q", got)
 	}
 	previous.stop()
 	next.stop()
@@ -210,7 +218,7 @@ func (s *shell) wantWorkingApplication(testFiles string) {
 	s.run("git diff --exit-code --diff-filter=a released -- migrations")
 	s.run(commitAll + " && go tool lockstep update && go mod tidy && git diff --exit-code HEAD")
 	if full {
-		s.run("go test -skip DaysPass ./...")
+		s.run("go test -skip 'DaysPass|TestExportIsImported' ./...") // the changelog has a step for the second
 	} else {
 		folders := "$(dirname " + testFiles + " | sort -u | sed 's,^,./,')"
 		s.runWithoutSkips("go test -v -run '^(" + strings.Join(s.testsIn(testFiles), "|") + ")$' " + folders)

@@ -24,7 +24,7 @@ var starterPages = []string{"docs/guide/tailwind.md", "docs/reference/starter.md
 // generatorPages show and change generated code, which the repository does not have. The tests of cmd/lockstep check their excerpts too.
 var generatorPages = []string{
 	"docs/guide/tutorial.md", "docs/guide/teams.md", "docs/guide/related-records.md", "docs/recipes/admin-table.md", "docs/recipes/openid-connect.md",
-	"docs/guide/row-rules.md", "docs/recipes/api-token.md", "docs/recipes/second-factor.md",
+	"docs/guide/row-rules.md", "docs/recipes/api-token.md", "docs/recipes/second-factor.md", "docs/reference/resource.md",
 }
 
 // step is a program as the reader has it at the end of a section.

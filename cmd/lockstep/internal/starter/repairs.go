@@ -38,4 +38,8 @@ var repairs = append(make([]Repair, 19),
 		Text:  "A migration that was a symbolic link was never applied. It now fails the build: copy it into the folder, if your databases need it.",
 		Files: []string{"main.go"},
 	},
+	Repair{
+		Text: "A submit could set a field that its form does not show. If a program adds rows with JSON to a feature that 0.7 has generated,\n" +
+			"convert that feature, or list the fields in Editable of the web.Answer of its route.",
+	},
 )

@@ -12,7 +12,7 @@ import (
 const TeamsRecordFile = ".lockstep/teams"
 
 // teamsRevision orders the versions of the files of teams. A test says when to raise it.
-const teamsRevision = 13
+const teamsRevision = 14
 
 // oldestTeamsRevision is that of release 0.7.
 const oldestTeamsRevision = 10

@@ -33,6 +33,7 @@ type Pages[T any] struct {
 
 	// Each of these templates replaces a piece of a page. It gets the usual piece as its children, so it can also add something to that.
 	Buttons   func(Page) templ.Component // beside the heading of the list
+	Content   func(Page) templ.Component // all below that heading
 	Filters   func(Page) templ.Component // beside the search field
 	NewDialog func(Page) templ.Component
 	Sections  func(Page) templ.Component // the tabs and the history, below the facts of a row
@@ -71,7 +72,7 @@ func (res *Resource[T, S]) Feature(p Pages[T]) site.Feature {
 	return res.core.define(anyPages{
 		cells: withAny(p.Cells), fields: withAny(p.Fields), texts: p.Texts, parts: p.With, editable: p.Editable,
 		rowActions: anyActions(p.RowActions), bulkActions: anyActions(p.BulkActions),
-		buttons: p.Buttons, filters: p.Filters, newDialog: p.NewDialog, sections: p.Sections,
+		buttons: p.Buttons, content: p.Content, filters: p.Filters, newDialog: p.NewDialog, sections: p.Sections,
 		body: withAny(p.Body), bulkButtons: withAny(p.BulkButtons),
 		header: withAny(p.Header), rowButtons: withAny(p.RowButtons), facts: withAny(p.Facts), editor: withAny(p.Editor),
 		perViewer: p.PerViewer, own: p.Own,
@@ -87,7 +88,7 @@ type anyPages struct {
 	editable []string
 
 	rowActions, bulkActions                              []*action
-	buttons, filters, newDialog, sections                func(Page) templ.Component
+	buttons, content, filters, newDialog, sections       func(Page) templ.Component
 	body, bulkButtons, header, rowButtons, facts, editor func(View, any) templ.Component
 	perViewer                                            bool
 	own                                                  site.Feature

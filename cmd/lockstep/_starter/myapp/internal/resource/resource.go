@@ -91,6 +91,11 @@ func (res *Resource[T, S]) ShowList(r *http.Request) (templ.Component, error) {
 	return res.core.showList(r)
 }
 
+// ToList is the Answer.NextFor of such a form. It leads to the list with the search, the filters and the page that the form's address has.
+func (res *Resource[T, S]) ToList(r *http.Request, result any) string {
+	return res.core.toList(r, result)
+}
+
 // Update is the function of the form Edit. Its route has a parameter that is named after the Singular, such as {invoice_id}. It stores the
 // fields that the user has changed. If one was changed in another window too, the form shows both values.
 func (res *Resource[T, S]) Update(r *http.Request, tx *sql.Tx, edit actors.Edit[T]) error {

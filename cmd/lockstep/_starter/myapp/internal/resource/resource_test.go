@@ -74,7 +74,7 @@ func TestFeatureReplacesAnyPieceAndKeepsTheRest(t *testing.T) {
 	s := openNotices(t, resource.Def{Read: resource.SignedIn, Add: resource.SignedIn, Change: resource.SignedIn}, resource.Pages[notice]{
 		With:    []resource.Part{resource.RowPage, resource.Export},
 		Title:   func(row notice) string { return "“" + row.Text + "”" },
-		Buttons: once("buttons"), Filters: once("filters"), NewDialog: once("new"), Sections: once("sections "),
+		Buttons: once("buttons"), Content: once("content"), Filters: once("filters"), NewDialog: once("new"), Sections: once("sections "),
 		Body: onList("body "), BulkButtons: onList("bulk "),
 		Header: onRow("header "), RowButtons: onRow("row buttons "), Editor: onRow("editor "),
 		Facts: func(resource.View, notice) templ.Component { return templ.Raw(`<p class="own">only facts</p>`) },
@@ -84,7 +84,7 @@ func TestFeatureReplacesAnyPieceAndKeepsTheRest(t *testing.T) {
 	})
 	ada := s.User("ada")
 	list := ada.Get("/test-notices?new=1")
-	sitetest.Want(t, "pieces of the list", texts(list, ".own"), "buttons|filters|body 1|bulk 1|new")
+	sitetest.Want(t, "pieces of the list", texts(list, ".own"), "buttons|content|filters|body 1|bulk 1|new")
 	list.Form("dialog form").Fill("text", "Second").Press("Add test notice")
 	sitetest.Want(t, "rows", texts(list, "tbody th"), "“Second”|“Hello”")
 

@@ -1,6 +1,6 @@
 package site
 
-// "lockstep generate --page" gives each row a page, and "--under" adds lists to it. Each list is a tab with an address of its own, because
+// resource.RowPage gives each row a page, and resource.Under adds lists to it. Each list is a tab with an address of its own, because
 // two lists on one page would share their search, their order and their checked rows.
 
 import (
