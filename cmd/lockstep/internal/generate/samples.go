@@ -21,14 +21,6 @@ func (s sample) changed(change func(string) string) sample {
 	return sample{change(s.Typed), change(s.SQL), change(s.Go)}
 }
 
-// As returns Go code for the text that a function of package value makes of the sample.
-func (s sample) As(function string) string {
-	if strings.HasPrefix(s.Go, `"`) {
-		return s.Go
-	}
-	return "value." + function + "(" + s.Go + ")"
-}
-
 // Sample returns a value of the field. n has two digits and is at most 31. If users type the field's values, a higher n gives a higher value.
 func (f *field) Sample(n string) sample {
 	return f.kind.sample.changed(strings.NewReplacer("NN", n).Replace).changed(f.expand)

@@ -36,11 +36,6 @@ func (s Starter) Record() ([]byte, error) {
 	for name, content := range s.Files {
 		entries[filesFolder+"/"+name] = content
 	}
-	return Archive(entries)
-}
-
-// Archive returns a zip archive of files. It is the same for the same files.
-func Archive(entries map[string][]byte) ([]byte, error) {
 	var record bytes.Buffer
 	archive := zip.NewWriter(&record)
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
@@ -100,13 +95,4 @@ func ParseRecord(record []byte) (Starter, error) {
 	}
 	s.Files, err = readFiles(files)
 	return s, err
-}
-
-// ReadArchive returns the files of an Archive.
-func ReadArchive(content []byte) (map[string][]byte, error) {
-	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
-	if err != nil {
-		return nil, err
-	}
-	return readFiles(archive)
 }
