@@ -133,7 +133,7 @@ func TestErasedUserLeavesNoNameInHistoriesAndDeletedRows(t *testing.T) {
 		for hasMore := true; hasMore; {
 			must(t, w.transact(func(tx *sql.Tx) (err error) {
 				var part int
-				part, hasMore, err = w.engine.ReplaceInDeleted(t.Context(), tx, "ada", "nobody")
+				part, hasMore, err = w.engine.ReplaceInDeleted(t.Context(), tx, "", "ada", "nobody")
 				replaced += part
 				return err
 			}))

@@ -13,6 +13,8 @@ import (
 	"github.com/lockstep-go/lockstep/internal/querydef"
 )
 
+var errPointer = errors.New("write its Source without &")
+
 // replaceSources puts choices in the place of each Source, also in the lines. It changes no map and no slice of the application.
 func (d *Def) replaceSources(row reflect.Type, scope untypedScope) error {
 	d.References, d.Tags, d.Lines, d.labels = maps.Clone(d.References), maps.Clone(d.Tags), maps.Clone(d.Lines), map[string]string{}
@@ -25,6 +27,9 @@ func (d *Def) replaceSources(row reflect.Type, scope untypedScope) error {
 	}
 	d.Joins = append(d.Joins, ownJoins...) // they come last, so that they can use the aliases of the others
 	for name, tags := range d.Tags {
+		if _, isPointer := tags.Choices.(*Source); isPointer {
+			return fmt.Errorf("the Tags %q: %w", name, errPointer)
+		}
 		source, isSource := tags.Choices.(Source)
 		if !isSource {
 			continue
@@ -50,6 +55,9 @@ func (d *Def) replaceSources(row reflect.Type, scope untypedScope) error {
 }
 
 func (d *Def) replaceReference(name string, row reflect.Type, scope untypedScope) error {
+	if _, isPointer := d.References[name].(*Source); isPointer {
+		return errPointer
+	}
 	source, isSource := d.References[name].(Source)
 	if !isSource {
 		return nil
@@ -63,7 +71,8 @@ func (d *Def) replaceReference(name string, row reflect.Type, scope untypedScope
 	if err != nil {
 		return err
 	}
-	if d.References[name] = choices; source.Follows {
+	d.References[name] = choices
+	if source.Follows {
 		d.Follows = append(slices.Clip(d.Follows), name)
 	}
 	if label.Tag.Get("db") != "-" {

@@ -166,6 +166,18 @@ func TestImportFindsALabelAmongTheRowsOfTheOtherReference(t *testing.T) {
 	})
 }
 
+func TestUpdateByAnImportFitsTheStoredReference(t *testing.T) {
+	withRepairs(t, func(t *testing.T, s site, _ *table.Table[repair, teamID]) {
+		confirmCSV(chooseStored(uploadCSV(s.ada, repairList, "Name,Site\nOld,Head office\n"), "update:name"))
+		want(t, "a site without the client's column", s.repairRows(), "Old mill mill-head - lost")
+
+		page := chooseStored(uploadCSV(s.ada, repairList, "Name,Client\nOld,Forge\nNew,Forge\n"), "update:name")
+		wantPart(t, "the check of another client", page.Text("#import-errors + .card"), notOfClient)
+		confirmCSV(page)
+		want(t, "rows", s.repairRows(), "New forge - - |Old mill mill-head - lost")
+	})
+}
+
 func TestImportKeepsOldValuesAndItsUndoBringsThemBack(t *testing.T) {
 	withRepairs(t, func(t *testing.T, s site, _ *table.Table[repair, teamID]) {
 		export := s.download(s.ada, repairList+".csv?q=mill")

@@ -50,6 +50,7 @@ class ComboboxElement extends HTMLElement {
 		this.#list.id = `ls-choices-${++count}`;
 		this.#list.tabIndex = -1; // browsers make a box that scrolls a stop of Tab
 		this.addEventListener("input", (event) => this.#onInput(event));
+		this.addEventListener("change", (event) => this.#onChange(event));
 		this.addEventListener("keydown", (event) => this.#onKeyDown(event));
 		this.addEventListener("mousedown", (event) => this.#onMouseDown(event));
 		this.addEventListener("click", (event) => this.#onClick(event));
@@ -194,8 +195,6 @@ class ComboboxElement extends HTMLElement {
 		this.#isOpen &&= !value;
 		this.show();
 		if (isOther) for (const type of ["input", "change"]) select.dispatchEvent(new Event(type, { bubbles: true }));
-		// Updates keep only the options of a form that was rendered again, and those of other fields can depend on this one.
-		if (isOther && value && this.#offersFirst && select.form) rerenderTyped(select.form, this.#input.name);
 	}
 
 	/** Returns to the choice that typing has ended. The results of a search can have replaced its option. */
@@ -247,6 +246,16 @@ class ComboboxElement extends HTMLElement {
 			this.#awaitsMatch = !wasBrowsing && this.isConnected && document.activeElement !== this.#input;
 			this.show();
 		});
+	}
+
+	/**
+	 * Updates keep only the options of a form that was rendered again, and those of other fields can depend on this one.
+	 * @param {Event} event
+	 */
+	#onChange({ target }) {
+		const select = this.#select;
+		if (target === select && select.value && select.form && this.#offersFirst)
+			rerenderTyped(select.form, this.#input.name);
 	}
 
 	/** @param {Event} event */

@@ -137,6 +137,16 @@ func TestComboboxKeepsAFirstChoiceThatAnUpdateNoLongerOffers(t *testing.T) {
 	})
 }
 
+// A widget or the answer to a conflict changes the select. The options of another field can depend on it.
+func TestComboboxRendersItsFormAgainAfterEachChangeOfItsChoice(t *testing.T) {
+	s, p := newQuoteSite(t, ""), fixture.InChromium(t)
+	s.start(p, "/first")
+	rendered, release := s.holdRendering()
+	defer release()
+	p.Eval(`quote.elements.buyer.value = "2"; void quote.elements.buyer.dispatchEvent(new Event("change", { bubbles: true }))`, nil)
+	rendered()
+}
+
 func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/live")

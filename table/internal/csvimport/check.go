@@ -34,6 +34,7 @@ type verdict struct {
 
 	Untouched []string          `json:"untouched,omitempty"` // fields that it leaves, although the file has their columns
 	Linked    map[string]string `json:"linked,omitempty"`    // the stored content of each reference that Linking sets
+	Narrowed  []narrowedID      `json:"narrowed,omitempty"`
 
 	Newer map[string]string `json:"newer,omitempty"` // the stored values that are newer than the row's and stay, for the preview
 }
@@ -56,6 +57,7 @@ type finding struct {
 	isUpdatable    bool
 	equalRow       equalRow
 	listed         []actors.Problem // its problems, without those that an earlier row lists
+	changed        []string         // the fields of an update
 	changes, newer []csvfile.Row
 
 	isNewerThanExport, isNewerThanImport, isContested, replacesNewer bool
@@ -72,6 +74,9 @@ func (r run) checkPiece(ctx context.Context) error {
 		return err
 	}
 	if err := r.matchStoredRows(ctx, findings); err != nil {
+		return err
+	}
+	if err := r.checkNarrowed(ctx, findings); err != nil {
 		return err
 	}
 	claimed, err := r.checkUniqueValues(ctx, findings)

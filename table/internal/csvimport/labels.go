@@ -75,22 +75,28 @@ func (r run) readChoices(ctx context.Context, references []importer.Field) (targ
 			return nil, err
 		}
 		for _, choice := range choices {
-			if f.HasKeys {
-				choice = rows.Choice{ID: choice.ID, Label: choice.ID, OwnLabel: choice.ID, Within: choice.Within}
-			}
-			// A label without its parent or its detail is right if only one row has it, and otherwise ambiguous.
-			titles := []string{choice.FullLabel(), choice.Label, choice.OwnLabel}
-			if choice.Detail = choice.Address; choice.Address != "" {
-				titles = append(titles, choice.FullLabel(), choice.Address)
-			}
-			for _, title := range slices.Compact(titles) {
-				if offered.addLabel(labelOf(f.Name, title), choice.ID); f.NarrowedBy != "" {
-					offered.addLabel(labelWithin(f.Name, choice.Within, title), choice.ID)
-				}
-			}
+			offered.addChoice(f, choice)
 		}
 	}
 	return offered, nil
+}
+
+// addChoice adds each label under which a file can name a row.
+func (k targets) addChoice(f importer.Field, choice rows.Choice) {
+	if f.HasKeys {
+		choice = rows.Choice{ID: choice.ID, Label: choice.ID, OwnLabel: choice.ID, Within: choice.Within}
+	}
+	// A label without its parent or its detail is right if only one row has it, and otherwise ambiguous.
+	titles := []string{choice.FullLabel(), choice.Label, choice.OwnLabel}
+	if choice.Detail = choice.Address; choice.Address != "" {
+		titles = append(titles, choice.FullLabel(), choice.Address)
+	}
+	for _, title := range slices.Compact(titles) {
+		k.addLabel(labelOf(f.Name, title), choice.ID)
+		if f.NarrowedBy != "" {
+			k.addLabel(labelWithin(f.Name, choice.Within, title), choice.ID)
+		}
+	}
 }
 
 // useOf returns the digest for a label that no single stored row has. If several rows of the file have it, their number is kept there.

@@ -3,6 +3,8 @@ package csvimport
 // Two customers can each have a site "Head office". If the site is narrowed by the customer, the customer of a row decides which is meant.
 
 import (
+	"context"
+	"database/sql"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
@@ -68,4 +70,72 @@ func (r reader) resolveNarrowed(f importer.Field, ids []string) (id, refusal str
 		return "", r.say(rows.TextNotWithin, "{label}", other.Label)
 	}
 	return ids[0], ""
+}
+
+// storedChoices has the choices that narrowByStored has read for one piece of the file.
+type storedChoices struct {
+	offered targets
+	isRead  map[[2]string]bool // by the field, and the id that narrows it
+}
+
+// narrowByStored lets the customer of the stored row decide about an ambiguous site, if the file has no column for the customer.
+func (r run) narrowByStored(ctx context.Context, tx *sql.Tx, f *finding, stored importer.ImportedRow, known storedChoices) error {
+	for _, field := range r.references() {
+		if field.NarrowedBy == "" || slices.Contains(r.imp.Fields, field.NarrowedBy) || !f.HasProblem(field.Name) {
+			continue
+		}
+		within := r.into.IDIn(stored, field.NarrowedBy)
+		if key := [2]string{field.Name, within}; within != "" && !known.isRead[key] {
+			choices, err := r.into.ChoicesWithin(ctx, tx, field.Name, within)
+			if err != nil {
+				return err
+			}
+			for _, choice := range choices {
+				known.offered.addChoice(field, choice)
+			}
+			known.isRead[key] = true
+		}
+		if ids := known.offered.find(labelWithin(field.Name, within, r.labelIn(f.Row, field))); len(ids) == 1 {
+			f.ImportedRow = r.into.WithID(f.ImportedRow, field.Name, ids[0])
+			f.Narrowed = append(f.Narrowed, narrowedID{field.Name, ids[0]})
+		}
+	}
+	return nil
+}
+
+// narrowedID is a result of narrowByStored. It is stored.
+type narrowedID struct {
+	Field string `json:"field"`
+	ID    string `json:"id"`
+}
+
+// checkNarrowed finds the misfits that no single cell shows, such as a new customer beside the stored site.
+func (r run) checkNarrowed(ctx context.Context, findings []finding) error {
+	if !slices.ContainsFunc(r.fields, func(f importer.Field) bool { return f.NarrowedBy != "" }) {
+		return nil
+	}
+	var (
+		checked  []*finding
+		imported []importer.ImportedRow
+		fields   [][]string
+	)
+	filled := r.filled()
+	for i, f := range findings {
+		if f.Action == Add {
+			f.changed = filled
+		}
+		if f.Action != Pass && len(f.Problems) == 0 {
+			checked, imported, fields = append(checked, &findings[i]), append(imported, f.ImportedRow), append(fields, f.changed)
+		}
+	}
+	tx, err := r.db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
+	if err != nil {
+		return err
+	}
+	defer func() { _ = tx.Rollback() }() // it has written nothing
+	problems, err := r.into.NarrowingProblems(ctx, tx, imported, fields)
+	for i := range problems {
+		checked[i].Problems = problems[i]
+	}
+	return err
 }

@@ -63,6 +63,11 @@ func (r run) storePiece(ctx context.Context) (err error) {
 		return err
 	}
 	for _, e := range entries {
+		for _, found := range s.verdicts[e.Number].Narrowed {
+			if r.into.IsReference(found.Field) { // a deploy may have removed it
+				e.ImportedRow = r.into.WithID(e.ImportedRow, found.Field, found.ID)
+			}
+		}
 		s.entries[e.Number] = e.withoutLinks(s.verdicts[e.Number].Untouched)
 	}
 	after := Done

@@ -36,8 +36,8 @@ func (r run) targetsOf(ctx context.Context, findings []finding) (ids []string, e
 
 // matchStoredRows turns each finding with a visible target into an update of that row, and finds the stored values that are newer.
 func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
-	targets, err := r.targetsOf(ctx, findings)
-	ids := slices.Clone(targets)
+	targetIDs, err := r.targetsOf(ctx, findings)
+	ids := slices.Clone(targetIDs)
 	for _, f := range findings {
 		ids = append(ids, f.equalRow.Imported.ID)
 	}
@@ -54,13 +54,15 @@ func (r run) matchStoredRows(ctx context.Context, findings []finding) error {
 		return err
 	}
 	stored, err := r.into.ReadStored(ctx, tx, ids)
-	marks := r.into.Marks()
+	marks, known := r.into.Marks(), storedChoices{targets{}, map[[2]string]bool{}}
 	for i := 0; i < len(findings) && err == nil; i++ {
 		f, line := &findings[i], findings[i].entry
-		row, hasTarget := stored[targets[i]]
+		row, hasTarget := stored[targetIDs[i]]
 		if hasTarget {
-			f.verdict = verdict{Action: Update, ID: targets[i], Version: versions[targets[i]]}
-			err = r.planTarget(ctx, tx, marks, f, row)
+			f.verdict = verdict{Action: Update, ID: targetIDs[i], Version: versions[targetIDs[i]]}
+			if err = r.narrowByStored(ctx, tx, f, row, known); err == nil {
+				err = r.planTarget(ctx, tx, marks, f, row)
+			}
 		}
 		imported := f.equalRow.Imported
 		if row, isVisible := stored[imported.ID]; isVisible && err == nil && versions[imported.ID] != imported.Version {
@@ -112,6 +114,7 @@ func (r run) planUpdate(ctx context.Context, tx *sql.Tx, f *finding, stored impo
 	if f.ImportedRow, f.isEqual = merged, len(changed) == 0; f.isEqual {
 		f.Action = Pass
 	}
+	f.changed = changed
 	f.changes, _, err = r.differences(ctx, tx, f.entry, stored, changed)
 	return changed, err
 }

@@ -74,7 +74,9 @@ func (e *Engine) proceed(ctx context.Context, part Part) error {
 	if part.IsOfDeleted {
 		from = deletedRows
 	}
-	found, err := from.find(ctx, e.db, part.IDs, part.After, perPart) // outside of a transaction, because it can read the whole table
+	q := from.having(part.IDs)
+	q.Where("id > ?", part.After)
+	found, err := read(ctx, e.db, q, perPart) // outside of a transaction, because it can read the whole table
 	if err != nil {
 		return err
 	}
@@ -98,8 +100,12 @@ func (e *Engine) proceed(ctx context.Context, part Part) error {
 }
 
 // ReplaceInDeleted gives some deleted rows that have an id another one. It returns their number, and reports whether there are more.
-func ReplaceInDeleted(ctx context.Context, tx *sql.Tx, id, other string) (count int, hasMore bool, err error) {
-	found, err := deletedRows.find(ctx, tx, []string{id}, "", perPart+1)
+func ReplaceInDeleted(ctx context.Context, tx *sql.Tx, ownerColumn, id, other string) (count int, hasMore bool, err error) {
+	q := deletedRows.having([]string{id})
+	if ownerColumn != "" {
+		q.Where("coalesce("+statement.Quote(ownerColumn)+", '') <> ?", id)
+	}
+	found, err := read(ctx, tx, q, perPart+1)
 	for ; err == nil && count < min(len(found), perPart); count++ {
 		err = deletedRows.replace(ctx, tx, found[count], quoted(id), quoted(other))
 	}
@@ -108,15 +114,18 @@ func ReplaceInDeleted(ctx context.Context, tx *sql.Tx, id, other string) (count 
 
 type document struct{ id, text string }
 
-// find returns documents that have one of some ids as a text of JSON, in the order of their own ids.
-func (l log) find(ctx context.Context, db statement.Querier, ids []string, after string, limit int) (found []document, err error) {
+// having selects the documents that have one of some ids as a text of JSON, in the order of their own ids.
+func (l log) having(ids []string) statement.Query {
 	q := statement.Query{Select: "id, " + l.column, From: l.table, Order: " ORDER BY id"}
-	q.Where("id > ?", after)
 	q.WhereAny(func(either *statement.Query) {
 		for _, id := range ids {
 			either.Where("replace("+l.column+", ?, '') <> "+l.column, quoted(id)) // on SQLite, LIKE would ignore the case
 		}
 	})
+	return q
+}
+
+func read(ctx context.Context, db statement.Querier, q statement.Query, limit int) (found []document, err error) {
 	err = q.Each(ctx, db, statement.Limit(limit, 0), func(result *sql.Rows) error {
 		var d document
 		err := result.Scan(&d.id, &d.text)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -71,6 +72,34 @@ func (r *Rows) checkNarrowed(ctx context.Context, tx *sql.Tx, row any, columns [
 		}
 	}
 	return nil
+}
+
+// NarrowingErrors returns the result of checkNarrowed for each row with its columns. It needs few statements, and writes nothing.
+func (r *Rows) NarrowingErrors(ctx context.Context, tx *sql.Tx, rows []any, columns [][]Column) ([]error, error) {
+	together := *r
+	together.checked = map[reference]bool{}
+	for _, c := range r.written {
+		if source := r.def.References[c.Name]; source == nil || source.NarrowedBy == "" || len(rows) == 0 {
+			continue
+		}
+		var ids []string
+		for _, row := range rows {
+			ids = append(ids, c.In(row).String())
+		}
+		if err := r.noteNarrowingIDs(ctx, tx, c, ids, together.checked); err != nil {
+			return nil, err
+		}
+	}
+	results := make([]error, len(rows))
+	for i, row := range rows {
+		results[i] = together.checkNarrowed(ctx, tx, row, columns[i])
+	}
+	return results, nil
+}
+
+// ChoicesWithin is ChoicesOf for all rows that have an id in their Source.NarrowedColumn.
+func (r *Rows) ChoicesWithin(ctx context.Context, tx *sql.Tx, field, id string) ([]Choice, error) {
+	return r.def.References[field].find(ctx, tx, r.restrictions, Lookup{Scope: r.scope, Limit: math.MaxInt32, NarrowedTo: id})
 }
 
 // noteNarrowingIDs adds each row with one of some ids to a set, together with the id in its Source.NarrowedColumn. It reads all rows of the

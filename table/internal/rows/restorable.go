@@ -110,13 +110,13 @@ func (r *Rows) markVisible(ctx context.Context, from *catalog, isVisible map[str
 	var replacements []statement.Replacement
 	alias, condition := r.restrictions.Condition(&q, r.def.Name)
 	for _, table := range slices.Sorted(maps.Keys(back)) {
-		all, err := from.standIn(ctx, &q, table, "TRUE", back[table]...)
+		all, err := from.withDeleted(ctx, &q, table, "TRUE", back[table]...)
 		if err != nil {
 			return err
 		}
 		replacements = append(replacements, statement.Replacement{Table: table, Select: all})
 	}
-	asked, err := from.standIn(ctx, &q, r.def.Name, "FALSE", rows...)
+	asked, err := from.withDeleted(ctx, &q, r.def.Name, "FALSE", rows...)
 	if err != nil {
 		return err
 	}

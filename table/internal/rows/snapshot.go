@@ -259,8 +259,8 @@ func (c *catalog) reset(ctx context.Context, table string, row snapshot) error {
 // rowsPerUnion is below the 500 terms that SQLite allows in one compound SELECT.
 const rowsPerUnion = 100
 
-// standIn returns a SELECT of the stored rows of a table that meet a condition, and of some deleted ones. It adds their values to q.
-func (c *catalog) standIn(ctx context.Context, q *statement.Query, table, condition string, rows ...keptRow) (string, error) {
+// withDeleted returns a SELECT of the stored rows of a table that meet a condition, and of some deleted ones. It adds their values to q.
+func (c *catalog) withDeleted(ctx context.Context, q *statement.Query, table, condition string, rows ...keptRow) (string, error) {
 	l, err := c.layoutOf(ctx, table)
 	if err != nil {
 		return "", err

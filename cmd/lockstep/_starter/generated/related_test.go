@@ -41,7 +41,7 @@ func TestListStaysOnThePageOfItsParent(t *testing.T) {
 	page := ada.Get(millsPage)
 	sitetest.Want(t, "address", page.URL(), millsPage+"/imprints")
 	sitetest.Want(t, "rows", page.Text("#total"), "1–25 of 30")
-	for _, link := range page.Find(".related a:not(tbody a)") {
+	for _, link := range page.Find(".related a:not(tbody a, [href$=locations])") {
 		if href := link.Attr("href"); href != "#bulk" && !strings.HasPrefix(href, millsPage+"/imprints") {
 			t.Errorf("%s leaves the page", href)
 		}
@@ -121,7 +121,7 @@ func TestTabIsHiddenAndRefusedWithoutItsRight(t *testing.T) {
 	s := openSiteOn(t, newApp(forOwners), "")
 	ada, ben := s.foundAcme()
 	s.Exec(`INSERT INTO composers (id, team_id, created, name) VALUES ('mill', 'acme', 1, 'Mill')`)
-	sitetest.Want(t, "an owner's tabs", len(ada.Load(millsPage).Find(".related nav[aria-label='Related lists'] a")), 1)
+	sitetest.Want(t, "an owner's tabs", len(ada.Load(millsPage).Find(".related nav[aria-label='Related lists'] a")), 2)
 	sitetest.Want(t, "a member's tabs", len(ben.Load(millsPage).Find(".related")), 0)
 	sitetest.Want(t, "his request", s.Get(ben, millsPage+"/imprints").StatusCode, http.StatusForbidden)
 }

@@ -120,7 +120,7 @@ func Undeclared(application string) string {
 		}
 	}
 	return textIf(list.Len() > 0, "\nThe features below have no resource.New. They keep working, but their routes and pages get no repairs, "+
-		"and no fields from --add.\nIf their TestExportIsImported fails, Lockstep's CHANGELOG.md has the step.\nYou can convert each when you like. "+howToConvert+"\n"+list.String())
+		"and no fields from --add.\nIf their TestExportIsImported fails, delete the comparison of the two exports at its end.\nYou can convert each when you like. "+howToConvert+"\n"+list.String())
 }
 
 // command returns the one that generates the resource of a record again.

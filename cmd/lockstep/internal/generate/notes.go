@@ -13,8 +13,10 @@ func (r *resource) notesOnFields(fields []*field) []string {
 	for _, f := range references {
 		label := name(strings.TrimSuffix(f.Target.label[0].name, "_id"))
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s.", f.Name, label.Words(), f.offered()))
-		if other, _ := f.narrowing(); other != nil {
-			notes = append(notes, fmt.Sprintf("  It accepts only those of the row's %s. To accept any, remove NarrowedBy.", other.Name.Words()))
+	}
+	for _, f := range r.allFields() {
+		if other, _ := f.narrowing(); other != nil && (slices.Contains(fields, f) || slices.Contains(fields, other)) {
+			notes = append(notes, fmt.Sprintf("The field %s accepts only those of the row's %s. To accept any, remove NarrowedBy.", f.Name, other.Name.Words()))
 		}
 	}
 	if !r.IsTeam && r.tables.hasTeams() {

@@ -106,6 +106,6 @@ func TestReferenceIsNarrowedOnlyIfItsTableIsUnderAnotherOfTheRow(t *testing.T) {
 			t.Errorf("%s narrows a reference:\n%s", line, code)
 		}
 	}
-	f.generate("--add visits customer:references")
+	wantWords(t, f.generate("--add visits customer:references"), "The field site accepts only those of the row's customer.")
 	wantWords(t, f.files()["features/visits/visits.go"], `NarrowedBy: "customer_id"`)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/go-chi/chi/v5"
 
@@ -20,8 +21,8 @@ import (
 
 var errNotPossible = actors.Reject("not_possible", "This is no longer possible.")
 
-// takenByRoutes are the names that the usual forms and routes have.
-var takenByRoutes = []string{"add", "edit", "delete", "deleted", "restore", "import", "file"}
+// usualForms are the starts of the names of the other forms.
+var usualForms = []string{"add", "edit", "delete", "restore"}
 
 // action is an Action without its type parameter.
 type action struct {
@@ -38,7 +39,6 @@ type action struct {
 }
 
 func (c *core) defineActions() {
-	c.need(c.hasRowPage || len(c.pages.rowActions) == 0, "RowActions stand on the page of a row, so add resource.RowPage to With")
 	c.completeActions(c.pages.rowActions, c.def.Singular)
 	for _, act := range c.pages.rowActions {
 		act.rowForm = defineForm[actors.None](c, act.formName, act.may)
@@ -47,7 +47,7 @@ func (c *core) defineActions() {
 	for _, act := range c.pages.bulkActions {
 		form := defineForm[table.Selection](c, act.formName, act.may)
 		c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list listRoute) {
-			answer := web.Answer{Stay: true, Again: list.show, FlashFrom: ui.Counted(act.done, act.doneAll)}
+			answer := web.Answer{Stay: true, Again: list.show, FlashFrom: web.Result(act.flash)}
 			r.Post(list.pattern+act.page(), web.Write(a.Live(), form, act.changeSelected, answer))
 		})
 	}
@@ -55,9 +55,10 @@ func (c *core) defineActions() {
 
 // completeActions checks some actions, and gives them their defaults.
 func (c *core) completeActions(actions []*action, noun string) {
-	taken := slices.Clone(takenByRoutes)
+	taken := slices.Clone(usualForms)
 	for _, act := range actions {
-		c.need(namePattern.MatchString(act.name) && act.change != nil, "each Action needs a Name such as mark_paid, and a function Change")
+		c.need(namePattern.MatchString(act.name), "the Action %q needs a Name of small letters and underscores, such as mark_paid", act.name)
+		c.need(act.change != nil, "the Action %q needs a function Change", act.name)
 		c.need(!slices.Contains(taken, act.name), "the name of the Action %q is taken, so choose another", act.name)
 		c.checkRights(act.may)
 		taken = append(taken, act.name)
@@ -66,7 +67,8 @@ func (c *core) completeActions(actions []*action, noun string) {
 	}
 }
 
-func (act *action) page() string { return "/" + dashed(act.name) }
+// page differs from the address of each tab, which has no underscore.
+func (act *action) page() string { return "/do_" + act.name }
 
 func (act *action) isFor(v View) bool { return slices.Contains(v.May.Actions, act.formName) }
 
@@ -82,8 +84,13 @@ func (act *action) changeRow(r *http.Request, tx *sql.Tx, _ actors.None) error {
 	return act.core.table.change(r, tx, act.core.idIn(r), act.apply)
 }
 
-// changeSelected returns the number of rows that it has changed. It skips one that is gone or does not meet the condition.
-func (act *action) changeSelected(r *http.Request, tx *sql.Tx, selected table.Selection) (count int64, err error) {
+// counts is the result of an action for checked rows.
+type counts struct {
+	Changed int64 `json:"changed"`
+	Skipped int64 `json:"skipped"` // are gone, or do not meet the condition
+}
+
+func (act *action) changeSelected(r *http.Request, tx *sql.Tx, selected table.Selection) (done counts, err error) {
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(selected.IDs))) { // two submits lock their rows in the same order
 		isFound, isPossible := false, false
 		err := act.core.table.change(r, tx, id, func(row any) error {
@@ -92,17 +99,32 @@ func (act *action) changeSelected(r *http.Request, tx *sql.Tx, selected table.Se
 			}
 			return act.change(row)
 		})
-		if failure, ok := errors.AsType[*web.Error](err); ok && !isFound && failure.Status == http.StatusNotFound {
-			continue
-		}
-		if err != nil {
-			return 0, err
-		}
-		if isPossible {
-			count++
+		failure, _ := errors.AsType[*web.Error](err)
+		isGone := !isFound && failure != nil && failure.Status == http.StatusNotFound
+		switch {
+		case err != nil && !isGone:
+			return counts{}, err
+		case isPossible:
+			done.Changed++
+		default:
+			done.Skipped++
 		}
 	}
-	return count, nil
+	return done, nil
+}
+
+func (act *action) flash(_ *http.Request, done counts) string {
+	sentence := func(count int64, one, many string) string {
+		switch count {
+		case 0:
+			return ""
+		case 1:
+			return one
+		}
+		return strings.ReplaceAll(many, "{count}", ui.Grouped(count))
+	}
+	texts := act.core.texts
+	return strings.TrimSpace(sentence(done.Changed, act.done, act.doneAll) + " " + sentence(done.Skipped, texts.SkippedOne, texts.SkippedMany))
 }
 
 // hasBulkBar reports whether a viewer can do anything with checked rows.

@@ -86,9 +86,11 @@ func (c *core) define(pages anyPages) site.Feature {
 	c.defineChoices("", c.fields)
 	c.deleteForm = defineForm[table.Selection](c, "delete_"+c.def.Plural, c.def.Delete)
 	for _, addTo := range pages.parts {
+		c.need(addTo != nil, "With has a part that is nil")
 		addTo(c)
 	}
-	c.need(c.hasRowPage || c.history == nil, "a history stands on the page of its row, so add resource.RowPage to With")
+	usesRowPage := c.history != nil || pages.rowActions != nil || pages.rowButtons != nil || pages.header != nil || pages.sections != nil
+	c.need(c.hasRowPage || !usesRowPage, "a history, RowActions, RowButtons, Header and Sections stand on the page of a row, so add resource.RowPage to With")
 	c.defineActions()
 	c.defineComponents()
 	if c.hasImport {

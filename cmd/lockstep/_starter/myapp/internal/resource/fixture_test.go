@@ -28,6 +28,7 @@ const tables = `
 		id text PRIMARY KEY, owner text NOT NULL, created bigint NOT NULL, title text NOT NULL, author text NOT NULL,
 		test_shelf_id text NOT NULL, box_id text, cover text REFERENCES stored_files
 	);
+	CREATE TABLE test_team_shelves (id text PRIMARY KEY, team_id text, created bigint NOT NULL, name text NOT NULL, state text NOT NULL);
 	CREATE TABLE test_notices (id text PRIMARY KEY, team_id text, created bigint NOT NULL, text text NOT NULL)`
 
 // A shelf has a page, a history and an action.

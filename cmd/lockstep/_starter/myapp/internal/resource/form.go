@@ -87,16 +87,22 @@ func (at input) entered(ctx context.Context, name string) string {
 	if name == "" {
 		return ""
 	}
+	stored := reflect.ValueOf("")
+	if at.stored.IsValid() {
+		stored = at.stored.FieldByIndex(at.fields.named(name).Index)
+	}
+	if id, isString := stored.Interface().(string); isString && at.prefix == "" {
+		id, _ = views.Entered(ctx, name, id) // a colleague's newer value counts unless the user has changed the field
+		return id
+	}
 	if sent := views.WasAll(ctx, at.prefix+name); len(sent) > 0 {
 		return sent[0]
 	}
-	if !at.stored.IsValid() {
-		return ""
-	}
-	return at.stored.FieldByIndex(at.fields.named(name).Index).String()
+	return stored.String()
 }
 
-// withStoredLabel names the stored row even if it is no longer among the choices, such as a member who has left.
+// withStoredLabel names the stored row even if it is no longer among the choices, such as a member who has left. Unlike
+// ui.WithStored, it does not offer that row, which may not fit the reference that narrows this one.
 type withStoredLabel struct {
 	views.FirstChoices
 	id, label string

@@ -54,7 +54,7 @@ type Pages[T any] struct {
 
 // Action is a button that changes a row. The change passes the functions of Rows.OnWrite and the history, but not Validate.
 type Action[T any] struct {
-	Name    string         // such as complete, for its address and its form
+	Name    string         // such as complete, whose address then ends with /do_complete
 	Label   string         // is made of the name by default
 	May     Right          // nil denies everyone
 	If      func(T) bool   // says which rows have the button, and is asked again for the locked row; nil means all
@@ -70,7 +70,7 @@ type Action[T any] struct {
 func (res *Resource[T, S]) Feature(p Pages[T]) site.Feature {
 	res.pages = p
 	return res.core.define(anyPages{
-		cells: withAny(p.Cells), fields: withAny(p.Fields), texts: p.Texts, parts: p.With, editable: p.Editable,
+		cells: withAny(p.Cells), fields: withAny(p.Fields), texts: p.Texts, parts: p.With, editable: p.Editable, hasQuery: p.Query != nil,
 		rowActions: anyActions(p.RowActions), bulkActions: anyActions(p.BulkActions),
 		buttons: p.Buttons, content: p.Content, filters: p.Filters, newDialog: p.NewDialog, sections: p.Sections,
 		body: withAny(p.Body), bulkButtons: withAny(p.BulkButtons),
@@ -86,6 +86,7 @@ type anyPages struct {
 	texts    Texts
 	parts    []Part
 	editable []string
+	hasQuery bool
 
 	rowActions, bulkActions                              []*action
 	buttons, content, filters, newDialog, sections       func(Page) templ.Component

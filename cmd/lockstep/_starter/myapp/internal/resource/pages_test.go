@@ -100,14 +100,25 @@ func TestReferenceOffersOnlyTheRowsOfTheOneThatNarrowsIt(t *testing.T) {
 	sitetest.Want(t, "stored", s.Count(`test_books WHERE id = 'emma' AND test_shelf_id = 'pine' AND box_id = 'blue'`), 1)
 }
 
+func TestRefusedDialogOffersWhatFitsAColleaguesChange(t *testing.T) {
+	t.Parallel()
+	s, ada := openLibrary(t)
+	page := ada.Load("/test-books?edit=ivanhoe")
+	form := page.Form("dialog form").Choose("box_id", "", "Blue")
+	s.Exec(`UPDATE test_books SET test_shelf_id = 'oak'`)
+	form.Press("Save")
+	form.Choose("box_id", "", "Red").Press("Save")
+	sitetest.Want(t, "stored", s.Count(`test_books WHERE id = 'ivanhoe' AND test_shelf_id = 'oak' AND box_id = 'red'`), 1)
+}
+
 func TestActionChangesOnlyRowsThatMeetItsCondition(t *testing.T) {
 	t.Parallel()
 	s, ada := openLibrary(t)
 	stale, page := ada.Load("/test-shelves/oak"), ada.Get("/test-shelves/oak")
 	page.Form(".page-header form").Press("Close")
-	page.WaitNone(".page-header form")
+	page.WaitNone(".page-header form button")
 	stale.Form(".page-header form").Press("Close")
-	sitetest.Want(t, "a second press is told", strings.Contains(stale.Text("body"), "This is no longer possible."), true)
+	sitetest.Want(t, "a second press is told", stale.Form(".page-header form").Alert(), "This is no longer possible.")
 	sitetest.Want(t, "entries of the history", s.Count(`row_history`), 1)
 
 	list := ada.Get("/test-shelves")
@@ -118,7 +129,7 @@ func TestActionChangesOnlyRowsThatMeetItsCondition(t *testing.T) {
 	s.Exec(`UPDATE test_shelves SET name = 'Glass' WHERE id = 'glass'`)
 	list = ada.Load("/test-shelves")
 	list.Form("#selection").Fill("ids", "oak", "pine", "glass").Press("Close")
-	sitetest.Want(t, "flash", list.Flash(), "2 shelves are closed.")
+	sitetest.Want(t, "flash", list.Flash(), "2 shelves are closed. 1 shelf is unchanged, because this is not possible for it.")
 }
 
 func TestProgramSetsOnlyShownAndEditableFields(t *testing.T) {
@@ -145,8 +156,8 @@ func TestRowsBelongToTheirOwner(t *testing.T) {
 		sitetest.Want(t, path, s.Get(ben, path).StatusCode, http.StatusNotFound)
 		sitetest.Want(t, path+" for a stranger", s.Get(s.Visitor(), path).Request.URL.Path, "/sign-in")
 	}
-	sitetest.Want(t, "his action", s.Post(ben, "/test-shelves/oak/close", `{}`), http.StatusNotFound)
-	s.Post(ben, "/test-shelves/close", `{"ids": ["oak"]}`)
+	sitetest.Want(t, "his action", s.Post(ben, "/test-shelves/oak/do_close", `{}`), http.StatusNotFound)
+	s.Post(ben, "/test-shelves/do_close", `{"ids": ["oak"]}`)
 	s.Post(ben, "/test-books/delete", `{"ids": ["emma"]}`)
 	sitetest.Want(t, "her rows", s.Count(`test_books b, test_shelves s WHERE b.id = 'emma' AND s.id = 'oak' AND s.state = 'open'`), 1)
 }

@@ -122,6 +122,7 @@ func Parameter(name string, accepts func(value string) bool) Part {
 		isTaken := c.fields.named(name).IsFilter || slices.Contains(listParameters, name) || c.parameters[name] != nil
 		c.need(namePattern.MatchString(name) && !isTaken, "its list cannot get the parameter %q, so choose a free name of letters and underscores", name)
 		c.need(accepts != nil, "the parameter %q needs a function that accepts its values", name)
+		c.need(c.pages.hasQuery, "nothing reads the parameter %q, so give its Pages a Query", name)
 		c.parameters[name] = accepts
 	}
 }

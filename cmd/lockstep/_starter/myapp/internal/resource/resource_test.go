@@ -35,7 +35,7 @@ func TestMissingRightDeniesEveryone(t *testing.T) {
 	page := ada.Load("/test-notices?new=1")
 	sitetest.Want(t, "her buttons, checkboxes and dialog", len(page.Find(".page-header a, [name=ids], dialog")), 0)
 	sitetest.Want(t, "her import", s.Get(ada, "/test-notices/import").StatusCode, http.StatusForbidden)
-	for _, path := range []string{"/delete", "/n1/delete", "/pin"} {
+	for _, path := range []string{"/delete", "/n1/delete", "/do_pin"} {
 		sitetest.Want(t, path, s.Post(ada, "/test-notices"+path, `{"ids": ["n1"]}`), http.StatusForbidden)
 	}
 	sitetest.Want(t, "her new row", s.Post(ada, "/test-notices", `{"text": "Hi"}`), http.StatusForbidden)
@@ -115,6 +115,7 @@ func TestMistakeStopsTheStartAndNamesTheFix(t *testing.T) {
 		`is none of ["test_shelf_id" "bo`: with(resource.Under("shelf")),
 		"Lines needs a field of the kind": with(resource.Lines("Pages", "pages", bookCells)),
 		`cannot get the parameter "sort"`: with(resource.Tabs("Sort", "sort", "a")),
+		"give its Pages a Query":          with(resource.Tabs("Author", "by", "ann")),
 		"write one like UnderPage":        with(resource.UnderPage("box_id", "boxes")),
 		"can have only one tab":           with(resource.Under("test_shelf_id"), resource.UnderPage("box_id", "/test-shelves/{id}")),
 	} {

@@ -85,7 +85,7 @@ func (c *core) mountRowPage(a *site.App, r chi.Router) {
 	r.Post(route, c.editHandler(a, toRow, show))
 	r.Post(route+"/delete", c.deleteHandler(a, toAll, web.Answer{NextFor: toAll, Again: show, Flash: c.texts.Deleted}))
 	for _, act := range c.pages.rowActions {
-		r.Post(route+act.page(), web.WriteCommand(a.Live(), act.rowForm, act.changeRow, web.Answer{Stay: true, Again: show, Flash: act.done}))
+		r.Post(route+act.page(), web.WriteCommand(a.Live(), act.rowForm, act.changeRow, web.Answer{NextFor: toRow, Again: show, Flash: act.done}))
 	}
 }
 

@@ -19,7 +19,8 @@ type Texts struct {
 	Restored                                               string
 
 	// These are for checked rows, and the texts for many have {count}.
-	SavedMany, DeletedOne, DeletedMany, RestoredOne, RestoredMany string
+	SavedMany, SkippedOne, SkippedMany                 string
+	DeletedOne, DeletedMany, RestoredOne, RestoredMany string
 }
 
 func (t Texts) withDefaults(singular, plural string, hasRoles bool) Texts {
@@ -44,6 +45,8 @@ func (t Texts) withDefaults(singular, plural string, hasRoles bool) Texts {
 		SearchDeleted:  "Search deleted " + many,
 		Restored:       "The " + one + " is restored.",
 		SavedMany:      "{count} " + many + " are saved.",
+		SkippedOne:     "1 " + one + " is unchanged, because this is not possible for it.",
+		SkippedMany:    "{count} " + many + " are unchanged, because this is not possible for them.",
 		DeletedOne:     "1 " + one + " is deleted.",
 		DeletedMany:    "{count} " + many + " are deleted.",
 		RestoredOne:    "1 " + one + " is restored.",

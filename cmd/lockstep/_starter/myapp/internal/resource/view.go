@@ -78,7 +78,7 @@ func (v View) Open(id string) ui.Link {
 	return v.Here.With("edit", id)
 }
 
-// editAction returns the address to which the dialog of a row sends a form. The suffix is "" or "/delete".
+// editAction returns the address of a form that changes a row. The suffix is "", "/delete" or the page of an action.
 func (v View) editAction(id, suffix string) string {
 	if v.core.hasRowPage {
 		return string(v.Row(id+suffix).With("back", string(v.Here)))

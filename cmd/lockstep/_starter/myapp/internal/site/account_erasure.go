@@ -117,7 +117,7 @@ func replaceReferences(ctx context.Context, tx *sql.Tx, user ErasedUser, ref tab
 
 // replaceInPartOfDeletedRows is replacePartOfReferences for the rows that others can still restore.
 func (a *App) replaceInPartOfDeletedRows(ctx context.Context, tx *sql.Tx, user ErasedUser) (hasMore bool, err error) {
-	count, hasMore, err := a.tables.ReplaceInDeleted(ctx, tx, user.UserID, user.Placeholder)
+	count, hasMore, err := a.tables.ReplaceInDeleted(ctx, tx, PerOwner.Column, user.UserID, user.Placeholder)
 	if err != nil || count == 0 {
 		return hasMore, err
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/a-h/templ"
+
 	"github.com/lockstep-go/lockstep/table"
 
 	"example.com/myapp/internal/resource"
@@ -19,6 +21,20 @@ var teamNotices = resource.New[notice](resource.PerTeam, resource.Def{
 	Delete:   resource.Admins,
 	Table:    table.Def{Name: "test_notices", Alias: "n"},
 }).Feature(resource.Pages[notice]{Cells: noticeCells, Fields: noticeFields, With: []resource.Part{resource.Export}})
+
+// A member sees only the shelves that are open.
+var teamShelves = resource.New[shelf](resource.PerTeam, resource.Def{
+	Singular: "test_team_shelf",
+	Read:     site.ByRole{site.RoleMember},
+	Table: table.Def{
+		Name: "test_team_shelves", Alias: "s", Enums: table.Enums{"state": {"open", "closed"}},
+		Visible: table.Visible{site.RoleMember: "s.state = 'open'"},
+	},
+}).Feature(resource.Pages[shelf]{
+	Cells:      func(c resource.Cells, _ shelf) templ.Component { return c.Title("Name", "") },
+	With:       []resource.Part{resource.RowPage},
+	RowActions: []resource.Action[shelf]{closeShelf},
+})
 
 const noticesOfAcme = "/teams/acme/test-notices"
 
@@ -58,4 +74,15 @@ func TestRemovedMemberGetsNoLaterRow(t *testing.T) {
 	his.Wait("main [data-ls-status=denied]:not(dialog *)")
 	his.Wait("dialog [data-ls-status=denied]")
 	sitetest.Want(t, "ben has received the row", strings.Contains(ben.Received(), "After the removal"), false)
+}
+
+func TestActionThatHidesItsRowLeadsToTheList(t *testing.T) {
+	t.Parallel()
+	s := open(t, teamShelves)
+	ada := s.User("ada")
+	s.Join("ada", "acme", "member")
+	s.Exec(`INSERT INTO test_team_shelves VALUES ('oak', 'acme', 1, 'Oak', 'open')`)
+	page := ada.Load("/teams/acme/test-team-shelves/oak")
+	page.Form(".page-header form").Press("Close")
+	sitetest.Want(t, "next page", page.URL()+" "+page.Flash(), "/teams/acme/test-team-shelves The test team shelf is saved.")
 }
