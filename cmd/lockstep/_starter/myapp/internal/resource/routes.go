@@ -78,7 +78,7 @@ func (c *core) mountRowPage(a *site.App, r chi.Router) {
 		if isVisible, err := c.table.isVisible(a, r, c.idIn(r)); err == nil && !isVisible {
 			return toAll(r, nil)
 		}
-		return site.BackToRowPage(r, nil)
+		return site.BackToRow(r, c.place.path(c.place.scopeOf(r), c.page()+"/"+c.idIn(r)))
 	}
 	route, show := c.rowRoute(), a.RowPage(c.def.Plural)
 	r.With(site.OpenFirstTab(c.def.Plural)).Get(route, a.Live().Page(show))

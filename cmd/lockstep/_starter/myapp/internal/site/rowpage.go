@@ -43,7 +43,7 @@ func (a *App) RowPage(table string) web.PageFunc {
 		return standInRowPage(table)
 	}
 	panic(fmt.Sprintf("a feature has a tab under %q, but no feature in main.go has that table in its RowPages: "+
-		"add the feature that has the page, or remove the tab's routes and its entry in Related", table))
+		"add the feature that has the page, or remove the tab, such as its resource.Under", table))
 }
 
 // RelatedList is a tab that a feature adds to the pages of a table's rows.
@@ -122,7 +122,12 @@ func OpenFirstTab(table string) func(http.Handler) http.Handler {
 
 // BackToRowPage is the NextFor of a form that posts to the address of a row. The parameter back has the page over which the form was open.
 func BackToRowPage(r *http.Request, _ any) string {
-	back, row := r.URL.Query().Get("back"), r.URL.EscapedPath()
+	return BackToRow(r, r.URL.EscapedPath())
+}
+
+// BackToRow is BackToRowPage for a form that posts elsewhere. It gets the path of the row.
+func BackToRow(r *http.Request, row string) string {
+	back := r.URL.Query().Get("back")
 	if strings.HasPrefix(back, row+"/") || strings.HasPrefix(back, row+"?") {
 		return back
 	}
