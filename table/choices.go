@@ -76,7 +76,7 @@ func NewChoices[L any, S ~string](name string, scope Scope[S], source Source) *C
 func newChoices(name string, label reflect.Type, scope untypedScope, s Source) *untypedChoices {
 	choices, err := s.choices(label, scope)
 	if s.Follows || s.NarrowedBy != "" {
-		err = errors.New("Follows and NarrowedBy need a table, so put the Source into the References of its Def, and call NewFieldChoices")
+		err = errors.New("its Follows and NarrowedBy need a table, so put the Source into the References of its Def, and call NewFieldChoices")
 	}
 	if err != nil {
 		panic(fmt.Sprintf("table: the choices %s: %v", name, err))

@@ -175,6 +175,13 @@ func TestUpdateByAnImportFitsTheStoredReference(t *testing.T) {
 		wantPart(t, "the check of another client", page.Text("#import-errors + .card"), notOfClient)
 		confirmCSV(page)
 		want(t, "rows", s.repairRows(), "New forge - - |Old mill mill-head - lost")
+
+		s.exec(`INSERT INTO clients VALUES ('mill2', 'acme', 14, 'Mill'); UPDATE repairs SET site_id = NULL;
+			INSERT INTO sites VALUES ('mill2-head', 'acme', 5, 'Head office', 'mill2'), ('mill2-depot', 'acme', 6, 'Depot', 'mill2')`)
+		page = chooseStored(uploadCSV(s.ada, repairList, "Name,Site\nOld,Depot\n"), "update:name")
+		wantPart(t, "a site that only other clients have", page.Text("#import-errors + .card"), notOfClient)
+		confirmCSV(chooseStored(uploadCSV(s.ada, repairList, "Name,Client,Site\nOld,Mill,Head office (Mill)\n"), "update:name"))
+		want(t, "with two clients of one name", s.repairRows(), "New forge - - |Old mill mill-head - lost")
 	})
 }
 

@@ -24,6 +24,8 @@ type entry struct {
 	importer.ImportedRow
 	links  []link
 	shared map[string]digest // the useOf each field with a wrong label that other rows have too
+
+	ambiguous []string // the references whose label several stored rows have
 }
 
 // link is a reference to another row of the file, which has no id before it is stored.
@@ -145,6 +147,9 @@ func (e *entry) resolve(l *locale.Locale, f importer.Field, title, preset string
 	var inFile []string
 	if ids == nil && f.RefersToOwnTable {
 		inFile = labels.find(labelInFile(title))
+	}
+	if len(ids) > 1 {
+		e.ambiguous = append(e.ambiguous, f.Name)
 	}
 	switch {
 	case len(ids) == 1:

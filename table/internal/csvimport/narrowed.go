@@ -78,14 +78,20 @@ type storedChoices struct {
 	isRead  map[[2]string]bool // by the field, and the id that narrows it
 }
 
-// narrowByStored lets the customer of the stored row decide about an ambiguous site, if the file has no column for the customer.
+// narrowByStored lets the customer of the stored row decide about an ambiguous site, if the file names no single other customer.
 func (r run) narrowByStored(ctx context.Context, tx *sql.Tx, f *finding, stored importer.ImportedRow, known storedChoices) error {
 	for _, field := range r.references() {
-		if field.NarrowedBy == "" || slices.Contains(r.imp.Fields, field.NarrowedBy) || !f.HasProblem(field.Name) {
+		if field.NarrowedBy == "" || !slices.Contains(f.ambiguous, field.Name) {
 			continue
 		}
-		within := r.into.IDIn(stored, field.NarrowedBy)
-		if key := [2]string{field.Name, within}; within != "" && !known.isRead[key] {
+		within, err := r.keptID(ctx, tx, f.entry, stored, field.NarrowedBy)
+		if err != nil {
+			return err
+		}
+		if within == "" {
+			continue
+		}
+		if key := [2]string{field.Name, within}; !known.isRead[key] {
 			choices, err := r.into.ChoicesWithin(ctx, tx, field.Name, within)
 			if err != nil {
 				return err
@@ -95,12 +101,30 @@ func (r run) narrowByStored(ctx context.Context, tx *sql.Tx, f *finding, stored 
 			}
 			known.isRead[key] = true
 		}
-		if ids := known.offered.find(labelWithin(field.Name, within, r.labelIn(f.Row, field))); len(ids) == 1 {
-			f.ImportedRow = r.into.WithID(f.ImportedRow, field.Name, ids[0])
-			f.Narrowed = append(f.Narrowed, narrowedID{field.Name, ids[0]})
+		ids := known.offered.find(labelWithin(field.Name, within, r.labelIn(f.Row, field)))
+		if ids == nil {
+			ids = []string{notWithin}
+		}
+		delete(f.shared, field.Name)
+		if id, refusal := r.resolveNarrowed(field, ids); refusal != "" {
+			f.refuse(field.Name, refusal)
+		} else {
+			f.ImportedRow, f.Narrowed = r.into.WithID(f.ImportedRow, field.Name, id), append(f.Narrowed, narrowedID{field.Name, id})
 		}
 	}
 	return nil
+}
+
+// keptID returns the stored id of a reference if the file has no column for it, or has its label although other rows have that too.
+// Otherwise it returns "".
+func (r run) keptID(ctx context.Context, tx *sql.Tx, e entry, stored importer.ImportedRow, name string) (string, error) {
+	if field, _ := findField(r.fields, name); slices.Contains(r.imp.Fields, name) {
+		label, err := r.into.DisplayStored(ctx, tx, stored, name)
+		if err != nil || !slices.Contains(e.ambiguous, name) || caseless(label) != caseless(r.labelIn(e.Row, field)) {
+			return "", err
+		}
+	}
+	return r.into.IDIn(stored, name), nil
 }
 
 // narrowedID is a result of narrowByStored. It is stored.

@@ -19,14 +19,12 @@ import (
 	"example.com/myapp/internal/ui"
 )
 
-var errNotPossible = actors.Reject("not_possible", "This is no longer possible.")
-
 // usualForms are the starts of the names of the other forms.
 var usualForms = []string{"add", "edit", "delete", "restore"}
 
 // action is an Action without its type parameter.
 type action struct {
-	name, label, confirm, done, doneAll string
+	name, label, confirm, done, doneAll, tooLate string
 
 	may        Right
 	isPossible func(row any) bool
@@ -46,9 +44,9 @@ func (c *core) defineActions() {
 	c.completeActions(c.pages.bulkActions, c.def.Plural)
 	for _, act := range c.pages.bulkActions {
 		form := defineForm[table.Selection](c, act.formName, act.may)
-		c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list listRoute) {
-			answer := web.Answer{Stay: true, Again: list.show, FlashFrom: web.Result(act.flash)}
-			r.Post(list.pattern+act.page(), web.Write(a.Live(), form, act.changeSelected, answer))
+		c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list ListRoute) {
+			answer := web.Answer{Stay: true, Again: list.Show, FlashFrom: web.Result(act.flash)}
+			r.Post(list.Pattern+act.page(), web.Write(a.Live(), form, act.changeSelected, answer))
 		})
 	}
 }
@@ -64,24 +62,49 @@ func (c *core) completeActions(actions []*action, noun string) {
 		taken = append(taken, act.name)
 		act.core, act.formName, act.label = c, act.name+"_"+noun, cmp.Or(act.label, ui.LabelOf(act.name))
 		act.done, act.doneAll = cmp.Or(act.done, c.texts.Saved), cmp.Or(act.doneAll, c.texts.SavedMany)
+		act.tooLate = cmp.Or(act.tooLate, c.texts.TooLate)
 	}
 }
 
-// page differs from the address of each tab, which has no underscore.
-func (act *action) page() string { return "/do_" + act.name }
+// page has a dot, which no tab and no id has.
+func (act *action) page() string { return "/do." + act.name }
 
 func (act *action) isFor(v View) bool { return slices.Contains(v.May.Actions, act.formName) }
 
+// outcome is what has become of one row.
+type outcome int
+
+const (
+	notFound outcome = iota
+	notPossible
+	changed
+)
+
 // apply asks the condition again, because the row may have changed since its button was shown.
-func (act *action) apply(row any) error {
-	if !act.isPossible(row) {
-		return errNotPossible
+func (act *action) apply(r *http.Request, tx *sql.Tx, id string) (result outcome, err error) {
+	var title string
+	err = act.core.table.change(r, tx, id, func(row anyRow) error {
+		result, title = notPossible, row.Title
+		if !act.isPossible(row.value) {
+			return nil
+		}
+		result = changed
+		return act.change(row.value)
+	})
+	if refusal, ok := errors.AsType[*actors.Rejected](err); ok && len(refusal.Problems()) > 0 { // a button has no field to show that at
+		problem := refusal.Problems()[0]
+		label := cmp.Or(act.core.fields.named(problem.Field).Label, problem.Field)
+		err = actors.Reject(problem.Code, "“"+title+"”, "+label+": "+problem.Message)
 	}
-	return act.change(row)
+	return result, err
 }
 
 func (act *action) changeRow(r *http.Request, tx *sql.Tx, _ actors.None) error {
-	return act.core.table.change(r, tx, act.core.idIn(r), act.apply)
+	result, err := act.apply(r, tx, act.core.idIn(r))
+	if err == nil && result == notPossible {
+		return actors.Reject("not_possible", act.tooLate)
+	}
+	return err
 }
 
 // counts is the result of an action for checked rows.
@@ -92,19 +115,13 @@ type counts struct {
 
 func (act *action) changeSelected(r *http.Request, tx *sql.Tx, selected table.Selection) (done counts, err error) {
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(selected.IDs))) { // two submits lock their rows in the same order
-		isFound, isPossible := false, false
-		err := act.core.table.change(r, tx, id, func(row any) error {
-			if isFound, isPossible = true, act.isPossible(row); !isPossible {
-				return nil
-			}
-			return act.change(row)
-		})
+		result, err := act.apply(r, tx, id)
 		failure, _ := errors.AsType[*web.Error](err)
-		isGone := !isFound && failure != nil && failure.Status == http.StatusNotFound
+		isGone := result == notFound && failure != nil && failure.Status == http.StatusNotFound
 		switch {
 		case err != nil && !isGone:
 			return counts{}, err
-		case isPossible:
+		case result == changed:
 			done.Changed++
 		default:
 			done.Skipped++

@@ -36,7 +36,7 @@ type core struct {
 	filterChoices     func(scope, field string) views.FirstChoices
 	history           *history // is nil for a table without one
 
-	liveTable, liveEditor, liveFacts, liveTitle *views.Keyed[params]
+	liveTable, liveEditor, liveFacts, liveTitle *views.Keyed[Params]
 
 	// Parts add to these.
 	hasRowPage, hasImport bool
@@ -44,7 +44,7 @@ type core struct {
 	parameters            map[string]func(value string) bool
 	buttons, filters      []func(View) templ.Component
 	belowFacts            []func(View, anyRow) templ.Component
-	listRoutes            []func(*site.App, chi.Router, listRoute)
+	listRoutes            []func(*site.App, chi.Router, ListRoute)
 }
 
 type anyForm interface {
@@ -118,7 +118,7 @@ func (c *core) defineChoices(prefix string, all fields) {
 }
 
 func (c *core) defineComponents() {
-	forViewers := func(isNeeded bool, component *views.Keyed[params]) *views.Keyed[params] {
+	forViewers := func(isNeeded bool, component *views.Keyed[Params]) *views.Keyed[Params] {
 		if isNeeded || c.pages.perViewer {
 			return component.PerViewer()
 		}

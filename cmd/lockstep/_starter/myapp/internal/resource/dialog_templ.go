@@ -158,7 +158,7 @@ func editDialog(p Page, id string) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = p.core.liveEditor.Each("editor", p.params).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = p.core.liveEditor.Each("editor", p.Params).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

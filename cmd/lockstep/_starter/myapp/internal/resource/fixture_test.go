@@ -44,7 +44,7 @@ var closeShelf = resource.Action[shelf]{
 	If:   func(row shelf) bool { return row.State == "open" },
 	Change: func(row *shelf) error {
 		if row.Name == "Fragile" {
-			return actors.Reject("fragile", "A fragile shelf stays open.")
+			return actors.RejectField("state", "fragile", "A fragile shelf stays open.")
 		}
 		row.State = "closed"
 		return nil

@@ -56,9 +56,9 @@ func (c *core) defineHistory(changes actors.Observed[changePage, changePage], de
 		}
 		return onlyIf(v.May.Delete, ui.DeletedButton(to.From(v.Here)))
 	})
-	c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list listRoute) {
-		answer := web.Answer{NextFor: c.toList, Again: list.show, FlashFrom: ui.Counted(c.texts.RestoredOne, c.texts.RestoredMany)}
-		r.Post(list.pattern+"/restore", web.Write(a.Live(), restore, c.restore, answer))
+	c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list ListRoute) {
+		answer := web.Answer{NextFor: c.toList, Again: list.Show, FlashFrom: ui.Counted(c.texts.RestoredOne, c.texts.RestoredMany)}
+		r.Post(list.Pattern+"/restore", web.Write(a.Live(), restore, c.restore, answer))
 	})
 }
 

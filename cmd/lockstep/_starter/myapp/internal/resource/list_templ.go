@@ -328,7 +328,7 @@ func listContent(p Page) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = c.liveTable.Each("list", p.params).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = c.liveTable.Each("list", p.Params).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -4,8 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"reflect"
+	"regexp"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -61,7 +62,10 @@ func (c *core) checkTemplates() {
 			row.field(f).Set(reflect.MakeSlice(row.field(f).Type(), 1, 1))
 		}
 	}
-	checkTemplate(func() templ.Component { return v.cells(ui.Cells{IsFacts: true}, row) })
+	head := checkTemplate(func() templ.Component { return v.cells(ui.Cells{IsHead: true}, row) })
+	for _, link := range sortLink.FindAllStringSubmatch(head, -1) {
+		c.need(c.fields.named(link[1]).IsSorted, "a cell sorts by %q, so a field with this name in JSON needs the fieldtag sort", link[1])
+	}
 	for _, section := range c.belowFacts {
 		checkTemplate(func() templ.Component { return section(v, row) })
 	}
@@ -70,8 +74,11 @@ func (c *core) checkTemplates() {
 	}
 }
 
-// checkTemplate ignores each other failure, because a template may need a request.
-func checkTemplate(template func() templ.Component) {
+var sortLink = regexp.MustCompile(`href="\?sort=-?(\w+)"`)
+
+// checkTemplate returns the HTML of a template. It ignores each failure but a mistake, because a template may need a request.
+func checkTemplate(template func() templ.Component) (html string) {
+	var rendered strings.Builder
 	var err error
 	defer func() {
 		_ = recover()
@@ -79,5 +86,6 @@ func checkTemplate(template func() templ.Component) {
 			panic(mistake.Error())
 		}
 	}()
-	err = template().Render(context.Background(), io.Discard)
+	err = template().Render(context.Background(), &rendered)
+	return rendered.String()
 }

@@ -49,12 +49,13 @@ type Pages[T any] struct {
 
 	// Own has the feature's further live queries, rules, jobs and routes. A route with the method and the path of a usual one replaces that.
 	// As in any site.Feature, a route of a team needs EnterTeam or EnterTeamWithAnyRole.
+	// For a form on the list, see ListRoutes.
 	Own site.Feature
 }
 
 // Action is a button that changes a row. The change passes the functions of Rows.OnWrite and the history, but not Validate.
 type Action[T any] struct {
-	Name    string         // such as complete, whose address then ends with /do_complete
+	Name    string         // such as complete, whose address then ends with /do.complete
 	Label   string         // is made of the name by default
 	May     Right          // nil denies everyone
 	If      func(T) bool   // says which rows have the button, and is asked again for the locked row; nil means all
@@ -62,6 +63,7 @@ type Action[T any] struct {
 	Confirm string         // a question, or ""
 	Done    string         // the message after one row
 	DoneAll string         // the message after several, with {count}
+	TooLate string         // the message if the row no longer meets the condition
 }
 
 // Feature returns what main.go lists. Call it once. It panics about a mistake, so that the program does not start.
@@ -108,7 +110,7 @@ func withAny[P, T any](show func(P, T) templ.Component) func(P, any) templ.Compo
 //go:noinline
 func anyActions[T any](actions []Action[T]) (all []*action) {
 	for _, a := range actions {
-		act := &action{name: a.Name, label: a.Label, may: a.May, confirm: a.Confirm, done: a.Done, doneAll: a.DoneAll}
+		act := &action{name: a.Name, label: a.Label, may: a.May, confirm: a.Confirm, done: a.Done, doneAll: a.DoneAll, tooLate: a.TooLate}
 		act.isPossible = func(row any) bool { return a.If == nil || a.If(*row.(*T)) }
 		if a.Change != nil {
 			act.change = func(row any) error { return a.Change(row.(*T)) }

@@ -123,7 +123,7 @@ func TestActionChangesOnlyRowsThatMeetItsCondition(t *testing.T) {
 
 	list := ada.Get("/test-shelves")
 	list.Form("#selection").Fill("ids", "glass", "pine").Press("Close")
-	sitetest.Want(t, "refusal", strings.Contains(list.Text("#selection"), "A fragile shelf stays open."), true)
+	sitetest.Want(t, "refusal", list.Form("#selection").Alert(), "“Fragile”, State: A fragile shelf stays open.")
 	sitetest.Want(t, "closed after it", s.Count(`test_shelves WHERE state = 'closed'`), 1)
 
 	s.Exec(`UPDATE test_shelves SET name = 'Glass' WHERE id = 'glass'`)
@@ -156,8 +156,8 @@ func TestRowsBelongToTheirOwner(t *testing.T) {
 		sitetest.Want(t, path, s.Get(ben, path).StatusCode, http.StatusNotFound)
 		sitetest.Want(t, path+" for a stranger", s.Get(s.Visitor(), path).Request.URL.Path, "/sign-in")
 	}
-	sitetest.Want(t, "his action", s.Post(ben, "/test-shelves/oak/do_close", `{}`), http.StatusNotFound)
-	s.Post(ben, "/test-shelves/do_close", `{"ids": ["oak"]}`)
+	sitetest.Want(t, "his action", s.Post(ben, "/test-shelves/oak/do.close", `{}`), http.StatusNotFound)
+	s.Post(ben, "/test-shelves/do.close", `{"ids": ["oak"]}`)
 	s.Post(ben, "/test-books/delete", `{"ids": ["emma"]}`)
 	sitetest.Want(t, "her rows", s.Count(`test_books b, test_shelves s WHERE b.id = 'emma' AND s.id = 'oak' AND s.state = 'open'`), 1)
 }

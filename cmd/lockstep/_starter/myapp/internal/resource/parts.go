@@ -38,17 +38,23 @@ func RowPage(c *core) {
 func Import(c *core) {
 	c.hasImport, c.feature.CSVImport = true, c.table.defineImport(c.texts.Heading)
 	c.buttons = append(c.buttons, func(v View) templ.Component { return onlyIf(v.May.Add, ui.ImportButton(v.Here)) })
-	c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list listRoute) {
-		a.CSVImportRoutes(r, list.pattern, c.feature.CSVImport)
+	c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list ListRoute) {
+		a.CSVImportRoutes(r, list.Pattern, c.feature.CSVImport)
 	})
 }
 
 // Export lets each reader download the list as a CSV file.
 func Export(c *core) {
 	c.buttons = append(c.buttons, func(v View) templ.Component { return ui.DownloadButton("Export", v.Below(".csv")) })
-	c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list listRoute) {
-		r.Get(list.pattern+".csv", c.table.exportHandler(a))
+	c.listRoutes = append(c.listRoutes, func(a *site.App, r chi.Router, list ListRoute) {
+		r.Get(list.Pattern+".csv", c.table.exportHandler(a))
 	})
+}
+
+// ListRoutes adds routes of your own at each address of the list, so also on its tabs. The router has entered the team, if there is one.
+// A form on the list reaches them with View.Below.
+func ListRoutes(add func(*site.App, chi.Router, ListRoute)) Part {
+	return func(c *core) { c.listRoutes = append(c.listRoutes, add) }
 }
 
 // Lines shows the lines with a name in JSON as a table, below the facts of their row.

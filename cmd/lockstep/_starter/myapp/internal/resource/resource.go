@@ -20,8 +20,6 @@ import (
 	"database/sql"
 	"net/http"
 
-	"github.com/a-h/templ"
-
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/views"
@@ -84,16 +82,6 @@ func (res *Resource[T, S]) MayRead(ctx context.Context, scope S) error {
 // MayChange asks the right Change.
 func (res *Resource[T, S]) MayChange(ctx context.Context, scope S) error {
 	return res.core.allow(ctx, string(scope), res.core.def.Change)
-}
-
-// ShowList renders the page of the list. It is the Answer.Again of a form of your own on that page.
-func (res *Resource[T, S]) ShowList(r *http.Request) (templ.Component, error) {
-	return res.core.showList(r)
-}
-
-// ToList is the Answer.NextFor of such a form. It leads to the list with the search, the filters and the page that the form's address has.
-func (res *Resource[T, S]) ToList(r *http.Request, result any) string {
-	return res.core.toList(r, result)
 }
 
 // Update is the function of the form Edit. Its route has a parameter that is named after the Singular, such as {invoice_id}. It stores the

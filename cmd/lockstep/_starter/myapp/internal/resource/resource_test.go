@@ -35,7 +35,7 @@ func TestMissingRightDeniesEveryone(t *testing.T) {
 	page := ada.Load("/test-notices?new=1")
 	sitetest.Want(t, "her buttons, checkboxes and dialog", len(page.Find(".page-header a, [name=ids], dialog")), 0)
 	sitetest.Want(t, "her import", s.Get(ada, "/test-notices/import").StatusCode, http.StatusForbidden)
-	for _, path := range []string{"/delete", "/n1/delete", "/do_pin"} {
+	for _, path := range []string{"/delete", "/n1/delete", "/do.pin"} {
 		sitetest.Want(t, path, s.Post(ada, "/test-notices"+path, `{"ids": ["n1"]}`), http.StatusForbidden)
 	}
 	sitetest.Want(t, "her new row", s.Post(ada, "/test-notices", `{"text": "Hi"}`), http.StatusForbidden)
@@ -129,6 +129,10 @@ func TestMistakeStopsTheStartAndNamesTheFix(t *testing.T) {
 		p.Cells = func(c resource.Cells, row book) templ.Component { return c.File("Cover", "jacket", row.Cover) }
 	})
 	wantPanic(t, `"jacket" is none of ["cover"]`, func() { wrongCell.Routes(app, chi.NewRouter()) })
+	wrongSort := define(func(_ *resource.Def, p *resource.Pages[book]) {
+		p.Cells = func(c resource.Cells, row book) templ.Component { return c.Text("Author", "author", row.Author) }
+	})
+	wantPanic(t, `a cell sorts by "author"`, func() { wrongSort.Routes(app, chi.NewRouter()) })
 	wrongInput := define(func(_ *resource.Def, p *resource.Pages[book]) {
 		p.Fields = func(f resource.Form, row book) templ.Component {
 			return templ.Join(bookFields(f, row), f.Reference("Box", "box", row.BoxID, row.Box))

@@ -18,21 +18,22 @@ import (
 // rowRoutes has the route of each RowPage by its plural, so that a tab under a wrong one stops the start. It does not change after that.
 var rowRoutes = map[string]string{}
 
-// listRoute is a route that shows the list, alone or on the page of a parent.
-type listRoute struct {
-	pattern string
-	show    web.PageFunc
+// ListRoute is a route that shows the list, alone or on the page of a parent.
+type ListRoute struct {
+	Pattern string
+	Show    web.PageFunc                    // the Answer.Again of a form on that page
+	Back    func(*http.Request, any) string // its Answer.NextFor, if the form's address is from View.Below
 }
 
 func (c *core) routes(a *site.App, all chi.Router) {
 	c.checkTemplates()
 	r := c.place.enter(a, all)
-	c.mountList(a, r, listRoute{c.place.route(c.page()), c.showList})
+	c.mountList(a, r, ListRoute{c.place.route(c.page()), c.showList, c.toList})
 	for _, parent := range c.parents {
 		page := c.place.route(parent.list + "/{" + parent.parameter + "}")
 		actual, isDeclared := rowRoutes[parent.plural()]
 		c.need(!isDeclared || actual == page, "its tab is under %s, but that page is %s: name it with UnderPage, in the same area", page, actual)
-		c.mountList(a, r, listRoute{page + c.page(), a.RowPage(parent.plural())})
+		c.mountList(a, r, ListRoute{page + c.page(), a.RowPage(parent.plural()), c.toList})
 	}
 	if c.hasFiles() { // a file has the rights of its row
 		r.Get(c.rowRoute()+"/file/{field}", a.Live().File(func(r *http.Request) (actors.File, error) {
@@ -54,16 +55,16 @@ func (c *core) rowRoute() string {
 	return c.place.route(c.page() + "/{" + c.idParameter() + "}")
 }
 
-func (c *core) mountList(a *site.App, r chi.Router, list listRoute) {
-	r.Get(list.pattern, a.Live().Page(list.show))
-	r.Post(list.pattern, c.table.addHandler(a, web.Answer{NextFor: c.toList, Again: list.show, Flash: c.texts.Added}))
+func (c *core) mountList(a *site.App, r chi.Router, list ListRoute) {
+	r.Get(list.Pattern, a.Live().Page(list.Show))
+	r.Post(list.Pattern, c.table.addHandler(a, web.Answer{NextFor: c.toList, Again: list.Show, Flash: c.texts.Added}))
 
 	deleted := ui.Counted(c.texts.DeletedOne, c.texts.DeletedMany)
-	r.Post(list.pattern+"/delete", c.deleteHandler(a, c.toList, web.Answer{Stay: true, Again: list.show, FlashFrom: deleted}))
+	r.Post(list.Pattern+"/delete", c.deleteHandler(a, c.toList, web.Answer{Stay: true, Again: list.Show, FlashFrom: deleted}))
 	if !c.hasRowPage { // the dialog of a row is open over the list
-		row := list.pattern + "/{" + c.idParameter() + "}"
-		r.Post(row, c.editHandler(a, c.toList, list.show))
-		r.Post(row+"/delete", c.deleteHandler(a, c.toList, web.Answer{NextFor: c.toList, Again: list.show, FlashFrom: deleted}))
+		row := list.Pattern + "/{" + c.idParameter() + "}"
+		r.Post(row, c.editHandler(a, c.toList, list.Show))
+		r.Post(row+"/delete", c.deleteHandler(a, c.toList, web.Answer{NextFor: c.toList, Again: list.Show, FlashFrom: deleted}))
 	}
 	for _, add := range c.listRoutes {
 		add(a, r, list)

@@ -59,7 +59,7 @@ func rowPage(p Page, parts site.RowPageParts) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = c.liveFacts.Each("facts", p.params).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = c.liveFacts.Each("facts", p.Params).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -160,7 +160,7 @@ func head(p Page) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = p.core.liveTitle.Each("title", params{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = p.core.liveTitle.Each("title", Params{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

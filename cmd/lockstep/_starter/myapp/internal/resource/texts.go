@@ -13,14 +13,22 @@ import (
 type Texts struct {
 	One, Many string // as in the middle of a sentence, such as "API key"
 
-	Heading, Search, ShowAll, Missing, WhyMissing          string
-	New, Add, Added, Edit, Saved                           string
-	DeleteSelected, Deleted, DeletedHeading, SearchDeleted string
-	Restored                                               string
+	Heading, Search string // of the list; the first also names its item in the menu and its tab
+	New, Add, Added string // the button and title of the dialog for a new row, its submit button, and the message after it
+	Edit, Saved     string // the title of the dialog of a row that is gone, and the message after an edit
 
-	// These are for checked rows, and the texts for many have {count}.
-	SavedMany, SkippedOne, SkippedMany                 string
-	DeletedOne, DeletedMany, RestoredOne, RestoredMany string
+	Missing, WhyMissing, ShowAll string // the heading, the reason and the link on the page of a row that is gone
+
+	DeleteSelected          string // the question before checked rows are deleted
+	Deleted                 string // the message after a row is deleted on its own page
+	DeletedOne, DeletedMany string // the message after a deletion in the list; each text for many has {count}
+
+	DeletedHeading, SearchDeleted string // of the page of the deleted rows
+	Restored                      string // the message after a restore on that page
+	RestoredOne, RestoredMany     string // the message after Undo
+
+	SavedMany, TooLate      string // the defaults for Action.DoneAll and Action.TooLate
+	SkippedOne, SkippedMany string // about the checked rows that an action has left
 }
 
 func (t Texts) withDefaults(singular, plural string, hasRoles bool) Texts {
@@ -45,6 +53,7 @@ func (t Texts) withDefaults(singular, plural string, hasRoles bool) Texts {
 		SearchDeleted:  "Search deleted " + many,
 		Restored:       "The " + one + " is restored.",
 		SavedMany:      "{count} " + many + " are saved.",
+		TooLate:        "This is no longer possible.",
 		SkippedOne:     "1 " + one + " is unchanged, because this is not possible for it.",
 		SkippedMany:    "{count} " + many + " are unchanged, because this is not possible for them.",
 		DeletedOne:     "1 " + one + " is deleted.",

@@ -22,8 +22,8 @@ type anyTable interface {
 	defineQueries()
 	defineChoices(name, field string) choices
 	defineImport(label string) table.Import
-	onList(name string, show func(View, anyPage) templ.Component) *views.Keyed[params]
-	onRow(name string, show func(View, anyRow) templ.Component) *views.Keyed[params]
+	onList(name string, show func(View, anyPage) templ.Component) *views.Keyed[Params]
+	onRow(name string, show func(View, anyRow) templ.Component) *views.Keyed[Params]
 
 	// address returns that of the request's list at a path.
 	address(r *http.Request, path string) string
@@ -42,7 +42,7 @@ type anyTable interface {
 	editHandler(*site.App, web.Answer) http.HandlerFunc
 	exportHandler(*site.App) http.HandlerFunc
 	deleter(*http.Request) deleter
-	change(r *http.Request, tx *sql.Tx, id string, change func(row any) error) error
+	change(r *http.Request, tx *sql.Tx, id string, change func(anyRow) error) error
 }
 
 // deleter is the part of table.Rows that needs no row.
@@ -98,8 +98,8 @@ func (t typed[T, S]) defineImport(label string) table.Import {
 }
 
 //go:noinline
-func (t typed[T, S]) onList(name string, show func(View, anyPage) templ.Component) *views.Keyed[params] {
-	return views.Keyed1(name, t.res.List, func(p params, page table.Page[T]) templ.Component {
+func (t typed[T, S]) onList(name string, show func(View, anyPage) templ.Component) *views.Keyed[Params] {
+	return views.Keyed1(name, t.res.List, func(p Params, page table.Page[T]) templ.Component {
 		rows := make([]anyRow, len(page.Rows))
 		for i := range rows {
 			rows[i] = t.anyRow(&page.Rows[i])
@@ -109,8 +109,8 @@ func (t typed[T, S]) onList(name string, show func(View, anyPage) templ.Componen
 }
 
 //go:noinline
-func (t typed[T, S]) onRow(name string, show func(View, anyRow) templ.Component) *views.Keyed[params] {
-	return views.Keyed1(name, t.res.One, func(p params, row T) templ.Component { return show(View{p, t.res.core}, t.anyRow(&row)) })
+func (t typed[T, S]) onRow(name string, show func(View, anyRow) templ.Component) *views.Keyed[Params] {
+	return views.Keyed1(name, t.res.One, func(p Params, row T) templ.Component { return show(View{p, t.res.core}, t.anyRow(&row)) })
 }
 
 func (t typed[T, S]) anyRow(row *T) anyRow {
@@ -182,8 +182,8 @@ func (t typed[T, S]) exportHandler(a *site.App) http.HandlerFunc {
 
 func (t typed[T, S]) deleter(r *http.Request) deleter { return t.res.Rows.For(r) }
 
-func (t typed[T, S]) change(r *http.Request, tx *sql.Tx, id string, change func(row any) error) error {
-	return t.res.Rows.For(r).Update(r.Context(), tx, id, func(row *T) error { return change(row) })
+func (t typed[T, S]) change(r *http.Request, tx *sql.Tx, id string, change func(anyRow) error) error {
+	return t.res.Rows.For(r).Update(r.Context(), tx, id, func(row *T) error { return change(t.anyRow(row)) })
 }
 
 // typedHistory implements historyObjects.

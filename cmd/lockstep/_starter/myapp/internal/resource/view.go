@@ -21,14 +21,14 @@ import (
 // maxParameter limits the value of a Parameter, in bytes.
 const maxParameter = 200
 
-// View is what a live template knows of its page: Scope, Here, Parent and May. Viewers with an equal one share their render.
+// View is what a live template knows of its page. Viewers with an equal one share their render.
 type View struct {
-	params
+	Params
 	core *core
 }
 
-// params are the part of a View that an open page keeps in its token.
-type params struct {
+// Params are the part of a View that an open page keeps in its token.
+type Params struct {
 	Scope  string  // the id of the owner or of the team, or ""
 	Here   ui.Link // the list with its state, or the page of the row; it opens no dialog
 	Parent Parent  `json:",omitzero"`
@@ -116,7 +116,7 @@ func (c *core) viewOf(r *http.Request) View {
 			may.Actions = append(may.Actions, act.formName)
 		}
 	}
-	return View{params{Scope: c.place.scopeOf(r), May: may}, c}
+	return View{Params{Scope: c.place.scopeOf(r), May: may}, c}
 }
 
 func (c *core) listView(r *http.Request) View {
