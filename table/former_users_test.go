@@ -128,12 +128,12 @@ func TestErasedUserLeavesNoNameInHistoriesAndDeletedRows(t *testing.T) {
 			must(t, errors.Join(err, updateAs(w, "ada", chores, id, func(c *chore) { c.DoerID = "" })))
 			must(t, errorOf(deleteAs(w, "ada", chores, id)))
 		}
-		w.exec(`INSERT INTO people (id, name, email) VALUES ('nobody', 'Nobody', '')`)
+		w.exec(`INSERT INTO people (id, name, email) VALUES ('placeholder', 'Placeholder', '')`)
 		replaced := 0
 		for hasMore := true; hasMore; {
 			must(t, w.transact(func(tx *sql.Tx) (err error) {
 				var part int
-				part, hasMore, err = w.engine.ReplaceInDeleted(t.Context(), tx, "", "ada", "nobody")
+				part, hasMore, err = w.engine.ReplaceInDeleted(t.Context(), tx, "", "ada", "placeholder")
 				replaced += part
 				return err
 			}))
@@ -141,10 +141,10 @@ func TestErasedUserLeavesNoNameInHistoriesAndDeletedRows(t *testing.T) {
 		want(t, "replaced rows", replaced, count)
 		want(t, "entries with her name", w.count(`row_history WHERE changes LIKE '%"text":"Ada"%'`) >= count, true)
 
-		must(t, w.engine.Relabel(t.Context(), `A "former" user`, "ada", "nobody"))
+		must(t, w.engine.Relabel(t.Context(), `A "former" user`, "ada", "placeholder"))
 		w.waitForCount(`deleted_rows WHERE content LIKE '%"text":"Ada"%'`, 0)
 		want(t, "entries with her name", w.count(`row_history WHERE changes LIKE '%"text":"Ada"%'`), 0)
 		must(t, errorOf(restoreAs(w, "ada", chores, w.text(`SELECT row_id FROM deleted_rows WHERE title = 'Mop 7'`))))
-		want(t, "restored row", w.choreWith("Mop 7"), "//nobody")
+		want(t, "restored row", w.choreWith("Mop 7"), "//placeholder")
 	})
 }

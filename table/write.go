@@ -20,7 +20,7 @@ const (
 	Restore = WriteKind(rows.Restore)
 )
 
-// Write is one write of one row, for the functions of [Table.OnWrite]. Its rows have their lines, and all labels, whoever may see them.
+// Write is one write of one row, for the functions of [Table.OnWrite]. Its rows have their lines, and all labels, also hidden ones.
 type Write[T any, S ~string] struct {
 	Kind  WriteKind
 	Scope S
