@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/sender"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
@@ -171,6 +172,7 @@ func (rt *Runtime) tellAll(ctx context.Context, calls []actors.Call) []actors.To
 		}
 		var spanned context.Context
 		spanned, spans[n] = rt.emit.CallStarted(ctx, "tell", &e.Message)
+		e.Message.Meta = sender.Sender{IsTold: true}.AddTo(e.Message.Meta)
 		pending[n] = rt.newEnqueue(spanned, e, nil)
 		items = append(items, pending[n].item)
 	}
@@ -407,6 +409,7 @@ func (rt engine) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (a
 		return actors.MessageRef{}, err
 	}
 	ctx, span := rt.emit.CallStarted(ctx, "tell", &e.Message)
+	e.Message.Meta = sender.Sender{IsTold: true}.AddTo(e.Message.Meta)
 	if err = rt.store.EnqueueTx(ctx, tx, e); err != nil {
 		err = fmt.Errorf("enqueue in transaction: %w", err)
 		rt.emit.CallEnded(span, &e.Message, err)
