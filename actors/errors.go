@@ -23,9 +23,10 @@ var (
 	ErrActorDestroyed = untyped.ErrActorDestroyed
 	// ErrCallCycle is returned by Ask, Tell and Destroy inside a turn: stage a Send instead.
 	ErrCallCycle = errors.New("called from inside a turn: stage a Send instead")
-	// ErrInsideTransaction is returned by a call inside a transaction of the store, because the call would wait for that
-	// transaction: use TellTx.
-	ErrInsideTransaction = errors.New("called inside a transaction of the store: use TellTx")
+	// ErrInsideTransaction is returned by a call that waits for an answer, such as Ask or Snapshot, if it gets the context of a transaction.
+	// The answer could need that transaction to end. Tell, Enqueue and Destroy commit with the transaction.
+	ErrInsideTransaction = errors.New("this call waits for an answer, which it cannot inside a transaction: " +
+		"use Tell, which commits with the transaction, or make the call before it")
 	// ErrForeignTransaction is returned for a transaction that was not made by the runtime's own store.
 	ErrForeignTransaction = errors.New("the transaction belongs to another store")
 	// ErrOutcomeUnknown is returned if a commit was sent but not answered. The error that wraps it names the message

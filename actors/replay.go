@@ -2,6 +2,7 @@ package actors
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"reflect"
@@ -53,6 +54,12 @@ func replay(d *Definition, x untyped.Execution, state any, history []untyped.His
 	id, workflow := history[0].MessageID, history[0].Operation
 	if p := entries[0].Part; p != nil {
 		id, workflow = p.Run, p.Workflow
+	} else if workflow == untyped.OpRow {
+		var start untyped.RowNotice
+		if err := document.Decode("history of a run", history[0].Arguments, &start); err != nil {
+			return nil, false, err
+		}
+		workflow = start.Workflow
 	}
 	w, _ := d.Workflow(workflow).(*untypedWorkflow)
 	if w == nil || w.versions[entries[0].Version] == nil {
@@ -63,6 +70,7 @@ func replay(d *Definition, x untyped.Execution, state any, history []untyped.His
 	defer overwrite(state, committed)
 	r := newRun(w, entries[0].Version, id, state)
 	r.part = entries[0].Part
+	r.hasLeftRow = r.part != nil && r.part.HasLeftRow
 	r.replaying, r.caller, r.priority = true, entries[0].Caller, entries[0].Priority
 	unpassed := map[string]bool{} // waits that have ended in the history, and not in this replay
 	for n, e := range entries {
@@ -132,8 +140,10 @@ func (r *run) replayTurn(d *Definition, x untyped.Execution, h untyped.HistoryTu
 	}
 	if r.turns == 1 && r.part != nil {
 		h.Operation, h.Arguments = r.part.Workflow, r.part.Input
+	} else if r.turns == 1 && h.Operation == untyped.OpRow {
+		h.Operation, h.Arguments = r.workflow.Name, json.RawMessage("{}")
 	}
-	if r.turns == 1 || untyped.IsInternal(h.Operation) {
+	if r.turns == 1 || untyped.IsInternal(h.Operation) && d.Operation(h.Operation) != nil { // the actors may have ceased to belong to rows
 		in, err := d.Operation(h.Operation).Decode(h.Arguments)
 		if err != nil {
 			return false, err

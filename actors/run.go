@@ -53,6 +53,7 @@ type run struct {
 	lateRecords map[string]json.RawMessage
 
 	turns        int
+	hasLeftRow   bool // see untyped.ActionStep
 	compensating bool
 	cancelled    error // wraps ErrCancelled, or is nil
 	onFailure    []func(error) error
@@ -76,6 +77,7 @@ type step struct {
 	begin     func()
 	cancel    func() // of a call that ends with the run, or nil
 	effect    bool
+	action    bool // a commit action
 	withdrawn bool // the run waits for its end only
 	future    bool // the function has it from Start
 	beganIn   int  // number of the turn, if the step is from the history
@@ -105,6 +107,9 @@ func newRun(w *untypedWorkflow, version int, id string, state any) *run {
 
 // startRun begins a run in the turn of its start message.
 func startRun(x *untyped.Execution, w *untypedWorkflow, state, in any) error {
+	if w.followsRow() {
+		return Reject("follows_row", "Only its row starts this workflow.")
+	}
 	if x.Run != nil {
 		return Reject("workflow_exists", "The actor has an unfinished run.")
 	}
@@ -117,13 +122,17 @@ func startRun(x *untyped.Execution, w *untypedWorkflow, state, in any) error {
 			return Reject("workflow_exists", "The actor's last run has ended, and no other may follow it.")
 		}
 	}
+	beginRun(x, w, state, in, x.Priority)
+	return nil
+}
+
+func beginRun(x *untyped.Execution, w *untypedWorkflow, state, in any, priority untyped.Priority) {
 	r := newRun(w, w.latest(), x.MessageID, state)
-	r.caller, r.priority = x.Caller, x.Priority
+	r.caller, r.priority = x.Caller, priority
 	x.Run = r
 	r.beginTurn(x)
 	r.entry.Caller, r.entry.Priority, r.noted = r.caller, r.priority, true
 	r.start(in)
-	return nil
 }
 
 // start adds the task that executes the workflow.
@@ -133,15 +142,17 @@ func (r *run) start(in any) {
 		err = usererror.Checked(err)
 		if again, ok := errors.AsType[*continuation](err); ok && !r.compensating {
 			r.next = again
-		} else if err != nil && !r.isFirstTurn() {
+		} else if err != nil && !r.answersStart() {
 			err = r.compensate(err)
 		}
 		r.ended, r.result, r.err = true, out, err
 	})
 }
 
-// isFirstTurn reports whether an error of the function is the answer to the start.
 func (r *run) isFirstTurn() bool { return r.turns == 1 && r.part == nil }
+
+// answersStart reports whether an error of the function is the answer to the start. A row gets no answer, so there it ends the run.
+func (r *run) answersStart() bool { return r.isFirstTurn() && !r.workflow.followsRow() }
 
 // BeginTurn implements untyped.ActiveRun.
 func (r *run) BeginTurn(x *untyped.Execution, operation string) {
@@ -182,12 +193,12 @@ func (r *run) addLate() {
 // EndTurn lets the function go on as far as it can, after the message was handled. The error fails the turn.
 func (r *run) EndTurn() error {
 	r.addLate()
-	r.x.ContinuesRun = !r.isFirstTurn() // a condition may panic
+	r.x.ContinuesRun = !r.answersStart() // a condition may panic
 	var handlerErr error
 	note := func() {
 		r.noted = true
 		handlerErr = cmp.Or(handlerErr, r.noteState())
-		r.x.ContinuesRun = handlerErr == nil && !r.isFirstTurn()
+		r.x.ContinuesRun = handlerErr == nil && !r.answersStart()
 	}
 	if r.noted {
 		note()
@@ -205,7 +216,7 @@ func (r *run) EndTurn() error {
 		return nil
 	case r.ended && r.next != nil:
 		return r.continueAsNew()
-	case r.ended && r.err != nil && r.isFirstTurn():
+	case r.ended && r.err != nil && r.answersStart():
 		return r.err // there was no run
 	}
 	if r.known, err = r.encodeState(); err != nil {
@@ -248,8 +259,8 @@ func (r *run) continueAsNew() error {
 		number += r.part.Number
 	}
 	next := newRun(r.workflow, r.workflow.latest(), r.id, r.state)
-	next.part = &untyped.Part{Run: r.id, Workflow: r.workflow.Name, Input: r.next.input, Number: number}
-	next.caller, next.priority = r.caller, r.priority
+	next.part = &untyped.Part{Run: r.id, Workflow: r.workflow.Name, Input: r.next.input, Number: number, HasLeftRow: r.hasLeftRow}
+	next.caller, next.priority, next.hasLeftRow = r.caller, r.priority, r.hasLeftRow
 	r.x.Run = next
 	next.beginTurn(r.x)
 	next.entry.Part, next.entry.Caller, next.entry.Priority, next.noted = next.part, next.caller, next.priority, true
@@ -486,6 +497,8 @@ func (r *run) receive(operation string, in any) {
 		for _, o := range in {
 			r.finish(untyped.OpDone, o)
 		}
+	case untyped.RowNotice:
+		r.TakeOwnWrite(in)
 	}
 }
 
@@ -499,6 +512,9 @@ func (r *run) finish(operation string, o untyped.Outcome) {
 	s.result, r.noted = o.Result, true
 	if operation != untyped.OpFailed {
 		return
+	}
+	if s.action && o.Code == untyped.CodeCancelled { // the notice of the row may be further back in the mailbox
+		r.cancel("its row is gone, or does not meet the condition any more")
 	}
 	s.err = untyped.Endings[o.Code]
 	switch {

@@ -43,7 +43,7 @@ type CatchUpPolicy = untyped.CatchUpPolicy
 
 const (
 	// Latest sends one message for all missed occurrences and keeps the original schedule. It is the default.
-	Latest CatchUpPolicy = "latest"
+	Latest CatchUpPolicy = untyped.Latest
 	// All sends one message for each missed occurrence, a bounded number at a time.
 	All CatchUpPolicy = "all"
 )

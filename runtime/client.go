@@ -13,7 +13,6 @@ import (
 	"github.com/lockstep-go/lockstep/internal/sender"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/untyped"
-	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -48,13 +47,13 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 		return nil, rt.unknownType(ctx, c.Type)
 	}
 	operation := def.Operation(c.Operation)
-	if operation == nil || untyped.IsInternal(c.Operation) || operation.IsReport || def.Job != nil && !c.IsJob() {
+	if operation == nil || untyped.IsInternal(c.Operation) && c.RowChange() == "" || operation.IsReport || def.Job != nil && !c.IsJob() {
 		return nil, &actors.UnknownOperation{Type: c.Type, Operation: c.Operation}
 	}
 	if len(c.Arguments) > rt.cfg.PayloadBytes {
 		return nil, &actors.TooLarge{What: "arguments", Bytes: len(c.Arguments), Limit: rt.cfg.PayloadBytes}
 	}
-	if !c.IsJob() && !actor.InAction(ctx) && (operation.ReadOnly || c.Submit() == nil) {
+	if !isOwnCall(ctx, c) && (operation.ReadOnly || c.Submit() == nil) {
 		if err := rt.allowed(ctx, operation.ReadOnly, actors.Request{Type: c.Type, ID: c.ID, Operation: c.Operation, Input: c.Input}); err != nil {
 			return nil, err
 		}
@@ -70,6 +69,13 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 		e.Message.ActorID = cmp.Or(c.ID, e.Message.ID)
 		e.Cap = 0 // the calls for a key share a mailbox, and the last one must not be refused
 	}
+	if change := c.RowChange(); change != "" {
+		e.Cap = 0 // a full mailbox must not refuse the write of a row
+		e.IfExists = change == untyped.RowLeft || change == untyped.RowDeleted
+	} else if action := untyped.AttemptIn(ctx); action != nil && action.Hops > maxHops && !c.IsJob() {
+		return nil, actors.Permanent(fmt.Errorf("send %s.%s: commit actions and handlers have led to each other %d times; "+
+			"a function of OnWrite should send its message only if Before and After differ in what that is about", c.Type, c.Operation, maxHops))
+	}
 	if c.IdempotencyKey != "" {
 		fingerprint, err := ids.Fingerprint(c.Operation, c.Arguments)
 		if err != nil {
@@ -80,6 +86,27 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	return e, nil
 }
 
+// maxHops ends a handler whose commit action leads to the same handler again, without end.
+const maxHops = 100
+
+// isOwnCall reports whether a call needs no rule: that of a job, of a row, or of a commit action, which is its actor's own.
+func isOwnCall(ctx context.Context, c actors.Call) bool {
+	return c.IsJob() || c.RowChange() != "" || untyped.AttemptIn(ctx) != nil
+}
+
+// beginCall starts the span of a call, and completes the metadata of its message.
+func (rt *Runtime) beginCall(ctx context.Context, verb string, c actors.Call, m *store.Message) (context.Context, telemetry.Span) {
+	ctx, span := rt.emit.CallStarted(ctx, verb, m)
+	if !c.IsJob() {
+		from := sender.Sender{User: rt.visitorOf(ctx, c), IsTold: verb == "tell"}
+		if action := untyped.AttemptIn(ctx); action != nil {
+			from.Hops = action.Hops
+		}
+		m.Meta = from.AddTo(m.Meta)
+	}
+	return ctx, span
+}
+
 // enqueueError returns the error of an enqueue that stored nothing, or nil.
 func enqueueError(e *store.Enqueue) error {
 	switch e.Outcome {
@@ -88,6 +115,9 @@ func enqueueError(e *store.Enqueue) error {
 	case store.Full:
 		return &actors.MailboxFull{Type: e.Message.Type, Depth: e.Depth, Limit: e.Cap}
 	case store.Done, store.Duplicate:
+		return nil
+	}
+	if e.IfExists && e.Outcome == store.Missing {
 		return nil
 	}
 	if e.Err != nil {
@@ -109,7 +139,7 @@ func (rt engine) AskCall(ctx context.Context, c actors.Call) (result json.RawMes
 	}
 	ctx, cancel := rt.withDeadline(ctx)
 	defer cancel()
-	ctx, span := rt.emit.CallStarted(ctx, "ask", &e.Message)
+	ctx, span := rt.beginCall(ctx, "ask", c, &e.Message)
 	defer func() { rt.emit.CallEnded(span, &e.Message, err) }()
 	caller := rt.callers.Add(e.Message.ID) // before the message is stored, so that its result is not missed
 	defer rt.callers.Remove(caller)
@@ -136,9 +166,9 @@ func (rt *Runtime) withDeadline(ctx context.Context) (context.Context, context.C
 	return context.WithTimeout(ctx, rt.cfg.AskTimeout)
 }
 
-// TellCall implements actors.Client. In the function of WriteRows, a job joins the transaction.
+// TellCall implements actors.Client.
 func (rt engine) TellCall(ctx context.Context, c actors.Call) (actors.MessageRef, error) {
-	if tx := txOfWrite(ctx); tx != nil && c.IsJob() {
+	if tx := untyped.TransactionIn(ctx); tx != nil {
 		return rt.TellTxCall(ctx, tx, c)
 	}
 	if err := rt.check(ctx, false); err != nil {
@@ -150,6 +180,13 @@ func (rt engine) TellCall(ctx context.Context, c actors.Call) (actors.MessageRef
 
 // TellManyCall implements actors.Client.
 func (rt engine) TellManyCall(ctx context.Context, calls []actors.Call) ([]actors.Told, error) {
+	if tx := untyped.TransactionIn(ctx); tx != nil {
+		told := make([]actors.Told, len(calls))
+		for n, c := range calls {
+			told[n].Message, told[n].Err = rt.TellTxCall(ctx, tx, c)
+		}
+		return told, nil
+	}
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
@@ -171,8 +208,7 @@ func (rt *Runtime) tellAll(ctx context.Context, calls []actors.Call) []actors.To
 			continue
 		}
 		var spanned context.Context
-		spanned, spans[n] = rt.emit.CallStarted(ctx, "tell", &e.Message)
-		e.Message.Meta = sender.Sender{IsTold: true}.AddTo(e.Message.Meta)
+		spanned, spans[n] = rt.beginCall(ctx, "tell", c, &e.Message)
 		pending[n] = rt.newEnqueue(spanned, e, nil)
 		items = append(items, pending[n].item)
 	}
@@ -408,8 +444,7 @@ func (rt engine) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (a
 	if err != nil {
 		return actors.MessageRef{}, err
 	}
-	ctx, span := rt.emit.CallStarted(ctx, "tell", &e.Message)
-	e.Message.Meta = sender.Sender{IsTold: true}.AddTo(e.Message.Meta)
+	ctx, span := rt.beginCall(ctx, "tell", c, &e.Message)
 	if err = rt.store.EnqueueTx(ctx, tx, e); err != nil {
 		err = fmt.Errorf("enqueue in transaction: %w", err)
 		rt.emit.CallEnded(span, &e.Message, err)
@@ -417,10 +452,12 @@ func (rt engine) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (a
 	}
 	err = enqueueError(e)
 	rt.emit.CallEnded(span, &e.Message, err)
+	if err == nil && e.Outcome == store.Missing {
+		return actors.MessageRef{}, nil
+	}
 	rt.emit.MessageStoredTx(ctx, e, err)
 	if err == nil {
-		actor.NoteSent(ctx, callers.RefOf(&e.Message))
-		noteSentInWrite(ctx, callers.RefOf(&e.Message))
+		untyped.AfterTransaction(ctx, c.Type, func() { rt.Announce(actors.MessageRef{Type: c.Type}) })
 	}
 	rt.tasks.PollForAWhile()
 	return callers.RefOf(&e.Message), err
@@ -463,14 +500,20 @@ func (rt engine) ReadCall(ctx context.Context, typ, id string) (actors.Snapshot,
 
 // DestroyCall implements actors.Client.
 func (rt engine) DestroyCall(ctx context.Context, typ, id string) (bool, error) {
-	if err := rt.check(ctx, false); err != nil {
+	tx := untyped.TransactionIn(ctx)
+	if err := rt.check(ctx, false); err != nil && !errors.Is(err, actors.ErrInsideTransaction) {
 		return false, err
 	}
 	if rt.program.Types[typ] == nil {
 		return false, rt.unknownType(ctx, typ)
 	}
-	if err := rt.ask(ctx, "Destroy", rt.cfg.Policy.Destroy, actors.Request{Type: typ, ID: id}); err != nil {
-		return false, err
+	if untyped.AttemptIn(ctx) == nil {
+		if err := rt.ask(ctx, "Destroy", rt.cfg.Policy.Destroy, actors.Request{Type: typ, ID: id}); err != nil {
+			return false, err
+		}
+	}
+	if tx != nil {
+		return rt.destroyInTx(ctx, tx, actors.Address{Type: typ, ID: id})
 	}
 	return rt.destroy(ctx, actors.Address{Type: typ, ID: id})
 }
@@ -482,8 +525,13 @@ func (rt *Runtime) destroy(ctx context.Context, a actors.Address) (bool, error) 
 		return false, fmt.Errorf("destroy: %w", err)
 	}
 	if gone.Existed {
-		rt.retention.Destroyed(a, gone.Instance)
-		rt.emit.ActorEvent(ctx, telemetry.ActorDestroyed, a, nil)
+		rt.destroyed(ctx, a, gone)
 	}
 	return gone.Existed, nil
+}
+
+// destroyed notifies what still knows an actor after its removal was committed.
+func (rt *Runtime) destroyed(ctx context.Context, a actors.Address, gone store.Destroyed) {
+	rt.retention.Destroyed(a, gone.Instance)
+	rt.emit.ActorEvent(ctx, telemetry.ActorDestroyed, a, nil)
 }

@@ -33,8 +33,6 @@ type Config struct {
 	Effects []actors.Executor
 	// Jobs perform the jobs of the program: see actors.Job. A job needs no entry in Types or Effects, and no rule in the Policy.
 	Jobs []actors.JobExecutor
-	// Actions perform every commit action that the types have, on the database that the runtime opens with.
-	Actions []actors.CommitExecutor
 	// Policy decides who may read and write. Build it with actors.Rules. The zero value denies everything.
 	Policy actors.Policy
 	// Logger gets every Event, and errors and panics of application code with their text and stack. What is part of a

@@ -30,7 +30,7 @@
 // only suspended and continues later.
 //
 // Actor code runs outside any transaction. To write to the application's own tables together with a turn, use a commit action
-// (actors.CommitAction, Config.Actions). It runs inside the transaction that commits the turn, so its rows and the actor's state are
+// (actors.CommitAction). It runs inside the transaction that commits the turn, so its rows and the actor's state are
 // stored together or not at all. Use an effect for everything outside the database.
 //
 // # Concurrency

@@ -16,7 +16,13 @@ import (
 // Snapshots reads the committed state of several actors, in the order of their addresses and in one round trip to the
 // database for up to 1,000 of them. The snapshot of an actor that does not exist is zero. No policy is asked.
 func (rt engine) Snapshots(ctx context.Context, of []actors.Address) ([]actors.Snapshot, error) {
-	return rt.store.Snapshots(ctx, of)
+	snapshots, err := rt.store.Snapshots(ctx, of)
+	for i := range snapshots {
+		if rt.rowType(of[i].Type) != nil {
+			snapshots[i].RightsChanged = snapshots[i].Revision
+		}
+	}
+	return snapshots, err
 }
 
 // Committed is Snapshots for one actor. It also reads a live query.

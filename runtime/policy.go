@@ -63,8 +63,11 @@ func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Con
 			err = actors.ErrUnauthorized
 		}
 	}()
-	err = usererror.Checked(policy(ctx, r))
+	admitted, err := rt.admit(ctx, r)
 	if err == nil {
+		err = policy(admitted, r)
+	}
+	if err = usererror.Checked(err); err == nil {
 		return nil
 	}
 	if missing, ok := errors.AsType[*rule.Missing](err); ok {

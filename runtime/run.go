@@ -33,6 +33,10 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	if rt.closed.Load() {
 		return actors.ErrClosed
 	}
+	hasRows := len(rt.RowTypes()) > 0
+	if hasRows && rt.rows == nil {
+		return errNoRowHost
+	}
 	if !rt.tasks.Start() {
 		return ErrRunning
 	}
@@ -67,6 +71,9 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	start("hints", rt.notify.Listen)
 	start("retention", rt.retention.Run)
 	start("triggers", rt.queries.Maintain)
+	if hasRows {
+		start("rows", rt.startRows)
+	}
 	holders.Go(func() { rt.supervise(holding, "housekeeping", rt.registry.Run) })
 
 	<-ctx.Done()

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -39,6 +40,7 @@ type Runtime struct {
 	id      string // of this process, random for each Open
 	program *program.Program
 	queries *queries.Engine
+	rows    untyped.RowHost // nil until AttachRows
 
 	snapshots snapshots.Reader
 
@@ -87,7 +89,7 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg.Types, own.Queries = splitTypes(program.WithRuled(cfg.Types, cfg.Policy))
 	var badJobs error
 	cfg.Types, cfg.Effects, badJobs = program.WithJobs(cfg.Types, cfg.Effects, cfg.Jobs)
-	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
+	defined, err := program.New(cfg.Types, cfg.Effects)
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
 	rt.engineMethods = engine{rt}
 	err = errors.Join(badJobs, err, defined.CheckUnlisted(unlisted), defined.AddOwnType(rt.retrier.Define()), defined.AddOwnType(rt.schedules.Define()))
@@ -95,7 +97,8 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 		Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing(),
 		Principals: cfg.Principals, Sessions: cfg.Sessions,
 	})
-	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), defined.CheckSchedules(cfg.PayloadBytes), rt.checkJournals(), rt.checkLimits()); err != nil {
+	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), defined.CheckSchedules(cfg.PayloadBytes), rt.checkJournals(), rt.checkLimits(),
+		rt.checkActions(), rt.checkRowRetention()); err != nil {
 		return nil, err
 	}
 	rt.recordTypes()

@@ -60,7 +60,7 @@ func (rt *Runtime) wire() {
 		},
 		Actors: &actor.Config{
 			PayloadBytes: cfg.PayloadBytes, ResultBytes: cfg.ResultBytes, StateBytes: cfg.StateBytes, Journals: cfg.journalLimits(),
-			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Actions: defined.Actions, Program: defined, Store: db, Emit: emit, Build: program.CodeOf(defined.Build().Version, process),
+			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Host: actionHost{rt}, Program: defined, Store: db, Emit: emit, Build: program.CodeOf(defined.Build().Version, process),
 		},
 	}
 	rt.writer.Actors, rt.effects.Turns = rt.claimer, rt.claimer

@@ -7,16 +7,16 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/writeclient"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 )
 
-// This file has what web.Write and package table need of a runtime.
+// This file has what web.Write, commit actions and package table need of a runtime.
 
 // keepForever is how long the key of a write is kept if messages are kept Forever.
 const keepForever = 200 * 365 * 24 * time.Hour
@@ -29,6 +29,17 @@ func (rt engine) CheckTx(tx reflect.Type) error {
 	return nil
 }
 
+// checkActions returns an error for each commit action whose function takes a transaction that the store does not have.
+func (rt *Runtime) checkActions() error {
+	var problems []error
+	for name, action := range rt.program.Actions {
+		if err := rt.CheckTx(action.TxType); err != nil {
+			problems = append(problems, fmt.Errorf("commit action %q: %w", name, err))
+		}
+	}
+	return errors.Join(problems...)
+}
+
 // Installation returns store.Traits.Installation, which tells the database from that of another application.
 func (rt engine) Installation() string {
 	return rt.store.Traits().Installation
@@ -38,7 +49,7 @@ func (rt engine) Installation() string {
 // web.Write.
 //
 // The key is kept for Config.MessageRetention, whatever w.Keep is. Without a key, the write is always performed. The result may have
-// Config.ResultBytes. After the commit, messages of TellTx are announced, and live queries are brought up to date: those of other
+// Config.ResultBytes. After the commit, its messages are announced, and live queries are brought up to date: those of other
 // processes after a hint. If the answer to the commit was lost, the error wraps actors.ErrOutcomeUnknown.
 func (rt *Runtime) WriteRows(ctx context.Context, w store.RowsWrite) (store.Written, error) {
 	if err := rt.check(ctx, false); err != nil {
@@ -52,54 +63,59 @@ func (rt *Runtime) WriteRows(ctx context.Context, w store.RowsWrite) (store.Writ
 	}
 	write := w.Write
 	w.Write = func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error) {
-		result, err := write(context.WithValue(writeclient.With(ctx, rt), txOfWriteKey{}, forEnqueue), tx, forEnqueue)
+		result, err := write(writeclient.With(ctx, rt), tx, forEnqueue)
 		if err == nil && len(result) > rt.cfg.ResultBytes {
 			return nil, fmt.Errorf("the result has %d bytes, and Config.ResultBytes is %d", len(result), rt.cfg.ResultBytes)
 		}
 		return result, err
 	}
-	sent := &sentInWrite{}
-	written, err := rt.store.WriteRows(context.WithValue(ctx, sentInWriteKey{}, sent), w)
+	var ending untyped.Ending
+	written, err := rt.store.WriteRows(untyped.WithEnding(ctx, &ending), w)
 	if errors.Is(err, store.ErrUnclear) {
 		err = fmt.Errorf("%w: %w", actors.ErrOutcomeUnknown, err)
 	} else if err != nil {
 		return written, err
 	}
-	rt.queries.Written() // also after a repeat, because another process may have written
-	rt.notify.RowsWritten()
-	rt.Announce(sent.all()...)
+	actionHost{rt}.RowsWritten() // also after a repeat, because another process may have written
+	ending.Run()
 	return written, err
 }
 
-// txOfWriteKey is the key of the actors.Tx in the ctx of the function of WriteRows.
-type txOfWriteKey struct{}
+// actionHost implements actor.Host.
+type actionHost struct{ *Runtime }
 
-// txOfWrite returns the transaction if ctx is that of the function of WriteRows, and otherwise nil.
-func txOfWrite(ctx context.Context) actors.Tx {
-	tx, _ := ctx.Value(txOfWriteKey{}).(actors.Tx)
-	return tx
+func (h actionHost) RowsWritten() {
+	h.queries.Written()
+	h.notify.RowsWritten()
 }
 
-// sentInWrite are the messages that the function of WriteRows has stored with TellTx, in any of its tries.
-type sentInWrite struct {
-	mu       sync.Mutex
-	messages []actors.MessageRef
-}
-
-// sentInWriteKey is the key of the *sentInWrite in the ctx of such a function.
-type sentInWriteKey struct{}
-
-// noteSentInWrite records a message, if ctx is that of the function of WriteRows.
-func noteSentInWrite(ctx context.Context, m actors.MessageRef) {
-	if sent, ok := ctx.Value(sentInWriteKey{}).(*sentInWrite); ok {
-		sent.mu.Lock()
-		defer sent.mu.Unlock()
-		sent.messages = append(sent.messages, m)
+func (h actionHost) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+	if err := h.store.EnqueueTx(ctx, tx, e); err != nil {
+		return err
 	}
+	return enqueueError(e)
 }
 
-func (s *sentInWrite) all() []actors.MessageRef {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.messages
+// destroyInTx removes an actor with a transaction, and reports whether it existed.
+func (rt *Runtime) destroyInTx(ctx context.Context, tx actors.Tx, a actors.Address) (bool, error) {
+	if action := untyped.AttemptIn(ctx); action != nil && action.Actor == a {
+		return false, actors.Permanent(fmt.Errorf("an actor cannot destroy itself, so enqueue a job that does: %w", actors.ErrCallCycle))
+	}
+	gone, err := rt.store.DestroyTx(ctx, tx, a)
+	if err != nil {
+		return false, fmt.Errorf("destroy in a transaction: %w", err)
+	}
+	if gone.Existed {
+		untyped.AfterTransaction(ctx, gone, func() { go rt.confirmDestroyed(a, gone) }) // a turn's commit must not wait for the read
+	}
+	return gone.Existed, nil
+}
+
+// confirmDestroyed reports the end of an actor, unless a rollback has undone it.
+func (rt *Runtime) confirmDestroyed(a actors.Address, gone store.Destroyed) {
+	ctx, cancel := rt.withDeadline(context.Background())
+	defer cancel()
+	if now, err := rt.Committed(ctx, a); err == nil && now.Instance != gone.Instance {
+		rt.destroyed(ctx, a, gone)
+	}
 }

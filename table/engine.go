@@ -21,6 +21,7 @@ import (
 	"github.com/lockstep-go/lockstep/table/internal/importpage"
 	"github.com/lockstep-go/lockstep/table/internal/purge"
 	"github.com/lockstep-go/lockstep/table/internal/relabel"
+	"github.com/lockstep-go/lockstep/table/internal/rowcheck"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/storedfile"
 	"github.com/lockstep-go/lockstep/web/files"
@@ -41,14 +42,14 @@ type Config struct {
 	// UserID returns the id of the signed-in user, or "". Only the user who has uploaded a file sees its import, and the exports of one
 	// user run one after another.
 	UserID func(context.Context) string
-	// AsUser returns the context in which a job asks the rule of an import and stores its rows. It should have what a request of that
-	// user would have now. If the user no longer exists, the error is actors.ErrUnauthorized.
+	// AsUser returns the context in which a job asks the rule of an import and stores its rows, and in which a handler changes its
+	// row with [NewUpdate]. It should have what a request of that user would have now. If the user no longer exists, the error is actors.ErrUnauthorized.
 	AsUser func(ctx context.Context, userID string) (context.Context, error)
 	// Frame returns the program's page with a title, which renders its children. An import's pages stand in it.
 	Frame func(title string) templ.Component
 }
 
-// Engine does the work of all tables that needs a runtime: it exports, imports, and deletes the files that no row has. Give its
+// Engine does the work of all tables that needs a runtime: it exports, imports, and deletes the files and the actors that no row has. Give its
 // Rules and Jobs to the runtime, and then call [Engine.Attach]. It is safe for concurrent use after that.
 type Engine struct {
 	cfg     Config
@@ -74,6 +75,7 @@ func NewEngine(ctx context.Context, cfg Config) (*Engine, error) {
 		return nil, fmt.Errorf("table.NewEngine: %w", err)
 	}
 	h := &host{cfg: cfg, sweep: actors.Job[actors.None]("find_unused_files")} // the name is stored with its schedule
+	h.checks = rowcheck.New(cfg.DB, h)
 	h.sweep.Repeat(actors.Cron("47 * * * *", time.UTC), actors.None{})
 	return &Engine{
 		cfg:     cfg,
@@ -131,18 +133,19 @@ func (e *Engine) Rules() []actors.Rule {
 	return rules
 }
 
-// Jobs returns the jobs find_unused_files, delete_unused_files, purge_rows, relabel_history, import_rows and csv_import, for
-// runtime.Config.Jobs. The first runs once an hour, and also deletes old imports, and the deleted rows that have expired.
+// Jobs returns the jobs find_unused_files, delete_unused_files, purge_rows, relabel_history, check_row_actors, import_rows and csv_import,
+// for runtime.Config.Jobs. The first runs once an hour. It also deletes old imports and the deleted rows that have expired, and enqueues check_row_actors.
 func (e *Engine) Jobs() []actors.JobExecutor {
 	findUnused := func(ctx context.Context, _ actors.JobCall[actors.None]) error {
-		return errors.Join(rows.ForgetExpired(ctx, e.cfg.DB, e.host), e.files.DeleteAllUnused(ctx), e.imports.DeleteExpired(ctx))
+		return errors.Join(rows.ForgetExpired(ctx, e.cfg.DB, e.host), e.host.checks.Begin(ctx), e.files.DeleteAllUnused(ctx), e.imports.DeleteExpired(ctx))
 	}
-	return append([]actors.JobExecutor{e.host.sweep.By(findUnused), e.files.Job(), e.purges.Job(), e.labels.Job()}, e.imports.Jobs()...)
+	return append([]actors.JobExecutor{e.host.sweep.By(findUnused), e.files.Job(), e.purges.Job(), e.labels.Job(), e.host.checks.Job()}, e.imports.Jobs()...)
 }
 
 // Attach gives the engine its runtime. Call it before that runs, and before any request is served.
 func (e *Engine) Attach(rt *runtime.Runtime) {
 	e.host.rt = rt
+	rt.AttachRows(e.host)
 }
 
 // Middleware deletes the files that a request has replaced, or whose rows it has deleted, within seconds. Without it, they stay for up to
@@ -164,9 +167,10 @@ func (e *Engine) Purge(ctx context.Context, tx *sql.Tx, table, id string, first 
 
 // host gives the parts of an engine what they need of the runtime and the program.
 type host struct {
-	cfg   Config
-	rt    *runtime.Runtime // is nil until Attach
-	sweep *actors.JobType[actors.None]
+	cfg    Config
+	rt     *runtime.Runtime // is nil until Attach
+	sweep  *actors.JobType[actors.None]
+	checks *rowcheck.Engine
 }
 
 // Runtime panics before Attach, which no error of a job or a request would explain as well.
@@ -191,7 +195,7 @@ func (h *host) Transact(ctx context.Context, work func(context.Context, *sql.Tx)
 	return err
 }
 
-// Sweep enqueues the job that finds unused files.
+// Sweep enqueues the job that finds the files and the actors of deleted rows.
 func (h *host) Sweep(ctx context.Context) error {
 	return h.sweep.Enqueue(ctx, h.Client(), actors.None{})
 }

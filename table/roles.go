@@ -119,16 +119,22 @@ func (a *viewerFinder) whole(ctx context.Context, scope string) (viewer visibili
 	return viewer, err
 }
 
+// withRole is whole that also returns a context in which rules know the role.
+func (a *viewerFinder) withRole(ctx context.Context, scope string) (context.Context, visibility.Viewer, error) {
+	whole, err := a.whole(ctx, scope)
+	if err == nil {
+		ctx = context.WithValue(ctx, knownRoleKey{a.scope.roles, scope}, knownRole{whole.Role, whole.User, a.scope.users})
+	}
+	return ctx, whole, err
+}
+
 // least returns the viewer for a live query, and a context in which the query's rule knows the role.
 func (a *viewerFinder) least(ctx context.Context, scope string) (context.Context, Viewer, error) {
 	rules := a.scope.rules()
 	if !rules.Concern(a.tables) {
 		return ctx, Viewer{}, nil
 	}
-	whole, err := a.whole(ctx, scope)
-	if known := (knownRole{whole.Role, whole.User, a.scope.users}); err == nil {
-		ctx = context.WithValue(ctx, knownRoleKey{a.scope.roles, scope}, known)
-	}
+	ctx, whole, err := a.withRole(ctx, scope)
 	restrictions := rules.RestrictionsOf(whole)
 	if restrictions.Narrows(a.restores) {
 		return ctx, Viewer(whole), err

@@ -20,7 +20,7 @@ const (
 	Restore = WriteKind(rows.Restore)
 )
 
-// Write is one write of one row, for the functions of [Table.OnWrite]. Its rows have their lines, and all labels, also hidden ones.
+// Write is one write of one row, for the functions of [Table.OnWrite] and [NewUpdate]. Its rows have their lines, and all labels, also hidden ones.
 type Write[T any, S ~string] struct {
 	Kind  WriteKind
 	Scope S
@@ -32,7 +32,8 @@ type Write[T any, S ~string] struct {
 	// For Delete it points to the zero value. Until [Write.Store], the columns that are only read, such as labels, are those of Before.
 	After *T
 
-	// Client enqueues jobs, which commit with the write. That needs a transaction of web.Write or of the runtime's WriteRows.
+	// Client enqueues jobs, sends messages and destroys actors, in the name of the server. All of that commits with the write, which needs
+	// a transaction of web.Write, of a commit action or of the runtime's WriteRows.
 	Client actors.Client
 
 	store func() error
@@ -49,7 +50,7 @@ func (w Write[T, S]) Store() error {
 // OnWrite adds functions that see each insert, change, deletion and restore of a row, in its transaction. Each method of [Rows] that
 // writes passes them, and so does an import. Other SQL does not, nor does a cascade of the database.
 //
-// A function can change the row, write other rows and enqueue jobs. It refuses the write with an error of actors.Reject or
+// A function can change the row, write other rows, enqueue jobs and send messages. It refuses the write with an error of actors.Reject or
 // actors.RejectField, which a form shows and an import lists. It can run again after a conflict, so it must act only on the transaction.
 //
 // While a row is deleted, and until it is back, the function does not see what the functions of other rows write to it. So it counts the
@@ -63,9 +64,13 @@ func (w Write[T, S]) Store() error {
 func (t *Table[T, S]) OnWrite(functions ...func(ctx context.Context, tx *sql.Tx, w Write[T, S]) error) {
 	for _, see := range functions {
 		t.table.onWrite(see == nil, func(ctx context.Context, tx *sql.Tx, w rows.Write) error {
-			return see(ctx, tx, Write[T, S]{WriteKind(w.Kind), S(w.Scope), w.User, *w.Before.(*T), w.After.(*T), writeclient.Of(ctx), w.Store})
+			return see(ctx, tx, typedWrite[T, S](ctx, w))
 		})
 	}
+}
+
+func typedWrite[T any, S ~string](ctx context.Context, w rows.Write) Write[T, S] {
+	return Write[T, S]{WriteKind(w.Kind), S(w.Scope), w.User, *w.Before.(*T), w.After.(*T), writeclient.ForHook(ctx), w.Store}
 }
 
 //go:noinline

@@ -74,7 +74,7 @@ func (c *Commit) Act(ctx context.Context, tx actors.Tx, classify func(error) Act
 	var failure *ActionFailed
 	go func() {
 		defer close(done)
-		if err := c.Action(untyped.WithTransaction(ctx), tx); err != nil {
+		if err := c.Action(untyped.WithTransaction(ctx, tx), tx); err != nil {
 			failure = &ActionFailed{Cause: err}
 			failure.classify(classify)
 		}

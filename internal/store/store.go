@@ -193,9 +193,10 @@ func (a *ClaimedActor) Follows(mark int64) bool {
 type Enqueue struct {
 	// The caller sets ID, Type, ActorID, Operation, Arguments, Origin, IdempotencyKey, Fingerprint, MaxAttempts and Meta of Message,
 	// and optionally Caller and Priority. The store fills in the rest.
-	Message Message
-	When    actors.When
-	Cap     int // the outcome is Full if the mailbox has this many unfinished messages; 0 means no limit
+	Message  Message
+	When     actors.When
+	Cap      int  // the outcome is Full if the mailbox has this many unfinished messages; 0 means no limit
+	IfExists bool // the outcome is Missing if the actor does not exist; only for EnqueueTx, and not on MySQL
 	// Claim, if not nil, also claims the message in the same transaction, if it is due and nothing is queued before it. Cached, if not
 	// nil, names the state that the claimer has in memory. If it is still the actor's, it is not read again.
 	Claim  *Claim
@@ -495,6 +496,8 @@ type Store interface {
 	// Destroy removes an instance with all of its rows that can cause work or be addressed (G28), and reports whether it existed.
 	// Its history becomes unreachable at once, and Sweep deletes it later.
 	Destroy(ctx context.Context, k Key) (Destroyed, error)
+	// DestroyTx is Destroy in a transaction that the store has handed out.
+	DestroyTx(ctx context.Context, tx actors.Tx, k Key) (Destroyed, error)
 	// Sweep deletes up to limit rows of the history of destroyed instances and returns how many.
 	Sweep(ctx context.Context, limit int) (int, error)
 

@@ -3,54 +3,63 @@ package untyped
 import (
 	"context"
 	"encoding/json"
-	"fmt"
+	"reflect"
 
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // CommitActionDefinition is a commit action without its type parameters.
-type CommitActionDefinition struct{ Name string }
-
-// CommitExecutor performs the commit actions of one name on one kind of database.
-type CommitExecutor struct {
-	Name    string
-	Dialect string // of the store whose transactions it takes
-
-	def *CommitActionDefinition
-	run func(ctx context.Context, tx Tx, a CommitAttempt) error
+type CommitActionDefinition struct {
+	Name   string
+	TxType reflect.Type // that its function takes
+	// Function gets a value of TxType, and returns a result that can be encoded.
+	Function func(ctx context.Context, tx any, a *CommitAttempt) (any, error)
 }
 
-// CommitAttempt is a Committing with its arguments encoded.
+// ActionIntent is a staged commit action.
+type ActionIntent struct {
+	Name      string
+	Arguments json.RawMessage
+	Step      *ActionStep // nil unless a run waits for the result
+}
+
+// ActionStep is a commit action as a step of a run.
+type ActionStep struct {
+	ID          string
+	Run         string // id
+	Compensates bool   // a function of OnFailure has called it
+	HasLeftRow  bool   // an earlier step of the run has made its row leave the condition
+}
+
+// CommitAttempt is a commit action while it runs, with the turn that has staged it.
 type CommitAttempt struct {
+	ActionIntent
+	Actor      Address
 	MessageID  string
-	Type       string
-	ActorID    string
 	Sequence   int64
 	Attempt    int
 	Generation int64
-	Arguments  json.RawMessage
+
+	IsOfRun bool   // the code of a run has staged it, and no handler
+	User    string // the visitor for whom a handler of a row's actor has staged it, or ""
+	Hops    int    // for the messages that it sends: see sender.Sender
+	Client  any    // the runtime, as an actors.Client
 }
 
-// By returns an executor that calls run with the transaction of a store of this dialect.
-func (d *CommitActionDefinition) By(dialect string, run func(ctx context.Context, tx Tx, a CommitAttempt) error) CommitExecutor {
-	return CommitExecutor{Name: d.Name, Dialect: dialect, def: d, run: run}
+type attemptKey struct{}
+
+// AttemptIn returns the commit action to which a ctx belongs, or nil.
+func AttemptIn(ctx context.Context) *CommitAttempt {
+	a, _ := ctx.Value(attemptKey{}).(*CommitAttempt)
+	return a
 }
 
-// Perform runs the action. A panic, and a runtime.Goexit, is returned as *Panicked.
-func (x CommitExecutor) Perform(ctx context.Context, tx Tx, a CommitAttempt) error {
-	_, err := usererror.RunIsolated(func() (any, error) { return nil, x.run(ctx, tx, a) })
-	return err
-}
-
-// Fits returns an error unless the executor performs def with a store of this dialect.
-func (x CommitExecutor) Fits(def *CommitActionDefinition, dialect string) error {
-	switch {
-	case x.def != def:
-		return fmt.Errorf("commit action %q is performed for another actor type than the one that has it", x.Name)
-	case x.run == nil:
-		return fmt.Errorf("commit action %q is performed by a nil function", x.Name)
-	case x.Dialect != dialect:
-		return fmt.Errorf("commit action %q is performed for a database of kind %q, but the store is one of kind %q", x.Name, x.Dialect, dialect)
-	}
-	return nil
+// Perform calls the function with the transaction. A panic, and a runtime.Goexit, is returned as *Panicked.
+func (d *CommitActionDefinition) Perform(ctx context.Context, tx Tx, a *CommitAttempt) (result any, err error) {
+	ctx = context.WithValue(ctx, attemptKey{}, a)
+	err = Lend(ctx, tx, d.TxType, func(tx any) (err error) {
+		result, err = usererror.RunIsolated(func() (any, error) { return d.Function(ctx, tx, a) })
+		return err
+	})
+	return result, err
 }

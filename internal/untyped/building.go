@@ -79,15 +79,18 @@ func (d *Definition) AddEffect(name string, input, output reflect.Type) *EffectD
 	return d.effects[name]
 }
 
-// AddCommitAction adds a commit action.
-func (d *Definition) AddCommitAction(name string) *CommitActionDefinition {
+// AddCommitAction adds a commit action whose function takes a transaction of this type. The caller sets its Function.
+func (d *Definition) AddCommitAction(name string, tx reflect.Type, lacksFunction bool) *CommitActionDefinition {
+	if lacksFunction {
+		d.Problem("commit action %q has a nil function", name)
+	}
 	if err := CheckName("commit action", name); err != nil {
 		d.Problem("%w", err)
 	}
 	if d.actions[name] != nil {
 		d.Problem("two commit actions are named %q", name)
 	}
-	d.actions[name] = &CommitActionDefinition{Name: name}
+	d.actions[name] = &CommitActionDefinition{Name: name, TxType: tx}
 	return d.actions[name]
 }
 

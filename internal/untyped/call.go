@@ -21,6 +21,7 @@ type Call struct {
 	ReplaceKey *string // of the option Replace, or nil
 
 	job    bool // a JobType has made the call
+	row    RowChange
 	submit *Submit
 }
 
@@ -39,12 +40,6 @@ type Priority int
 // Address is a Ref without its type parameter.
 type Address struct{ Type, ID string }
 
-// Tx is an application's own transaction, made by the driver package of the runtime's store (sqlite.Tx and so on).
-type Tx interface {
-	// Dialect names the store that made it.
-	Dialect() string
-}
-
 type turnKey struct{}
 
 // WithTurn marks a ctx as an actor's turn; an engine puts the result into Execution.Context.
@@ -52,13 +47,3 @@ func WithTurn(ctx context.Context) context.Context { return context.WithValue(ct
 
 // InTurn reports whether ctx is, or derives from, a turn's.
 func InTurn(ctx context.Context) bool { return ctx.Value(turnKey{}) != nil }
-
-type transactionKey struct{}
-
-// WithTransaction marks a ctx as inside a transaction that a store handed out; every call except TellTx refuses it.
-func WithTransaction(ctx context.Context) context.Context {
-	return context.WithValue(ctx, transactionKey{}, true)
-}
-
-// InTransaction reports whether ctx is, or derives from, one of WithTransaction.
-func InTransaction(ctx context.Context) bool { return ctx.Value(transactionKey{}) != nil }

@@ -19,6 +19,8 @@ type Definition struct {
 	Name      string
 	LiveQuery *LiveQuery     // nil for a type of actors
 	Job       *JobDefinition // nil unless the actors are jobs
+	Row       *Row           // nil unless the actors belong to rows
+	RowActors []*Definition  // of the live query of one row: the actor types that belong to such rows
 
 	// Replay brings a run back into memory. The state is the committed one of its actor, and stays as it is. x has what is the same for all turns.
 	// The error is an *actors.IncompatibleRun if another build has to continue the run. diverged reports that the function did something else than
@@ -99,6 +101,9 @@ func (d *Definition) Check() error {
 		if !w.HasFunction() {
 			report("workflow %q has no function: call Handle in init", name)
 		}
+	}
+	if mistake := d.checkRow(); mistake != "" {
+		report("%s", mistake)
 	}
 	for v := 1; v < d.StateVersion(); v++ {
 		if d.steps[v] == nil {

@@ -40,7 +40,7 @@ type Execution struct {
 	RunTurn   *RunTurn // what the run did, or nil if it did nothing
 	// ContinuesRun reports that the handler has succeeded, and that code of a run from an earlier turn was executed after it.
 	ContinuesRun bool
-	// HandlerActions is how many of Actions the handler has staged, if ContinuesRun is set. The run has staged the others.
+	// HandlerActions is how many of Actions the handler has staged, if there is a Run. The run has staged the others.
 	HandlerActions int
 	// DroppedEffects are ids of effects of a run that has ended, or of a job that was replaced. Those that no process performs yet are removed.
 	DroppedEffects []string
@@ -84,12 +84,6 @@ type ReminderIntent struct {
 	Interval  time.Duration
 	CatchUp   CatchUpPolicy
 	Cancel    bool
-}
-
-// ActionIntent is a staged commit action.
-type ActionIntent struct {
-	Name      string
-	Arguments json.RawMessage
 }
 
 // Staged reports whether anything was staged.

@@ -25,6 +25,7 @@ type Snapshot struct {
 	Rows      *Rows           // of a live query, in place of State; nil if its row does not exist
 
 	// RightsChanged is the revision at which the tables of a live query's rule may last have changed, or 0 if the query names none.
+	// For the hub, each revision of a row's actor is such a one, because no commit of that actor reports a change of its row.
 	RightsChanged int64
 }
 

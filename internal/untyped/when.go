@@ -39,6 +39,9 @@ func (w When) From(now time.Time) time.Time {
 // CatchUpPolicy says what happens to occurrences of a recurring reminder that came due while nothing ran.
 type CatchUpPolicy string
 
+// Latest is actors.Latest.
+const Latest CatchUpPolicy = "latest"
+
 // Reminder is a reminder as its own actor sees it.
 type Reminder struct {
 	Operation string

@@ -25,7 +25,24 @@ func Of(ctx context.Context) actors.Client {
 	return missing{}
 }
 
-var errMissing = errors.New("no job can commit with this transaction: begin it with web.Write or Runtime.WriteRows, and pass on the context that they give")
+// ForHook is Of for a function of OnWrite. The write has passed its rule, so the calls are the server's own.
+func ForHook(ctx context.Context) actors.Client { return server{Of(ctx)} }
+
+type server struct{ actors.Client }
+
+func (c server) TellCall(ctx context.Context, call actors.Call) (actors.MessageRef, error) {
+	return c.Client.TellCall(actors.AsServer(ctx), call)
+}
+
+func (c server) TellManyCall(ctx context.Context, calls []actors.Call) ([]actors.Told, error) {
+	return c.Client.TellManyCall(actors.AsServer(ctx), calls)
+}
+
+func (c server) DestroyCall(ctx context.Context, typ, id string) (bool, error) {
+	return c.Client.DestroyCall(actors.AsServer(ctx), typ, id)
+}
+
+var errMissing = errors.New("no job or message can commit with this transaction: begin it with web.Write or Runtime.WriteRows, and pass on the context that they give")
 
 // missing implements actors.Client.
 type missing struct{}

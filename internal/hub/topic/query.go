@@ -46,9 +46,6 @@ func (t *Topic) setQueryFailing(failing bool) {
 func (t *Topic) receive(snap actors.Snapshot) {
 	first := t.Latest() == nil
 	t.observe(snap)
-	if snap.RightsChanged == snap.Revision {
-		t.checkRights()
-	}
 	if !first {
 		t.compareAll()
 	}

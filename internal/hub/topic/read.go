@@ -133,6 +133,9 @@ func (t *Topic) observe(snap actors.Snapshot) {
 		}
 	}
 	t.latest = &View{Snapshot: snap, epoch: t.epoch}
+	if snap.RightsChanged == snap.Revision {
+		t.checkRights()
+	}
 	if t.current == nil {
 		t.current, t.followed, t.covered = t.latest, lastBroadcast(snap), snap.Revision
 		t.wake()

@@ -39,10 +39,8 @@ func (s *Subscription) nextView(newest *View) *View {
 	return s.view
 }
 
-// checkRights makes the pages ask their policies if they may not get the newest view.
+// checkRights makes the pages ask their policies if they may not get the newest view. Topic.mu is held.
 func (t *Topic) checkRights() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
 	for s := range t.subs {
 		if !s.mayGet(t.latest) {
 			s.page.CheckRights(s)

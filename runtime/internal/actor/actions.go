@@ -2,40 +2,74 @@ package actor
 
 import (
 	"context"
-	"sync"
+	"database/sql"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"sync/atomic"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/document"
+	"github.com/lockstep-go/lockstep/internal/sender"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/writeclient"
+	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 )
+
+// Host is the runtime, as commit actions need it.
+type Host interface {
+	actors.Client
+	// EnqueueTx stores a message of the runtime itself in a transaction.
+	EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error
+	// ActFor returns a ctx that has only the values of a user, for the commit actions of a row's actor.
+	ActFor(ctx context.Context, a actors.Address, user string) (context.Context, error)
+	// RowsWritten brings the live queries of all processes up to date.
+	RowsWritten()
+}
 
 // Actions are the commit actions of one turn. They run inside the transaction that commits it.
 type Actions struct {
 	cfg         *Config
 	turnContext context.Context // has the span of the turn
 	turn        *store.Turn
+	sender      sender.Sender
 	staged      []untyped.ActionIntent
-	firstOfRun  int // index in staged; the code of a run has staged this action and those behind it
+	ofHandler   int  // how many of staged the handler has staged; the code of a run has staged the others
+	continues   bool // that run began in an earlier turn
 
-	mu   sync.Mutex
-	last int // index in staged
-	sent []actors.MessageRef
+	// If the handler has staged an action for a visitor, one of these is set.
+	user    context.Context
+	userErr error
+
+	last   atomic.Int64 // index in staged
+	ending untyped.Ending
 }
 
-// actionsKey is the key of the *Actions in the ctx of a commit action.
-type actionsKey struct{}
+// newActions returns the actions of a turn that has staged some. It looks up the visitor now, because in the transaction all other
+// connections may be waiting.
+func (a *Actor) newActions(t *store.Turn, x *untyped.Execution) *Actions {
+	all := &Actions{
+		cfg: a.cfg, turnContext: x.Context, turn: t, sender: sender.In(t.Meta), staged: x.Actions, ofHandler: len(x.Actions), continues: x.ContinuesRun,
+	}
+	if x.Run != nil {
+		all.ofHandler = x.HandlerActions
+	}
+	if all.ofHandler > 0 && all.sender.User != "" && a.def.Row != nil {
+		all.user, all.userErr = a.cfg.Host.ActFor(x.Context, a.Address, all.sender.User)
+	}
+	return all
+}
 
 // run runs the commit actions in the order in which they were staged. It may run again, if the database repeats the transaction.
 func (a *Actions) run(ctx context.Context, tx actors.Tx) error {
-	a.mu.Lock()
-	a.sent = nil
-	a.mu.Unlock()
-	ctx = context.WithValue(ctx, actionsKey{}, a)
-	for n, action := range a.staged {
-		a.mu.Lock()
-		a.last = n
-		a.mu.Unlock()
-		if err := a.runOne(ctx, tx, action); err != nil {
+	if a.userErr != nil {
+		return a.userErr
+	}
+	ctx = untyped.WithEnding(writeclient.With(ctx, a.cfg.Host), &a.ending)
+	for n := range a.staged {
+		a.last.Store(int64(n))
+		if err := a.runOne(ctx, tx, n); err != nil {
 			return err
 		}
 		if ctx.Err() != nil {
@@ -45,45 +79,91 @@ func (a *Actions) run(ctx context.Context, tx actors.Tx) error {
 	return nil
 }
 
-func (a *Actions) runOne(ctx context.Context, tx actors.Tx, action untyped.ActionIntent) (err error) {
+func (a *Actions) runOne(ctx context.Context, tx actors.Tx, n int) (err error) {
 	t := a.turn
-	attempt := a.cfg.Emit.ActionStarted(ctx, a.turnContext, t, action.Name)
+	at := &untyped.CommitAttempt{
+		ActionIntent: a.staged[n], Actor: actors.Address{Type: t.Type, ID: t.ActorID}, IsOfRun: n >= a.ofHandler, Client: a.cfg.Host,
+		MessageID: t.Message.ID, Sequence: t.Sequence, Attempt: t.Attempts, Generation: t.Fence.Generation,
+	}
+	if !at.IsOfRun { // a run acts for no user, whichever message has continued it
+		if at.Hops = a.sender.Hops + 1; a.user != nil {
+			at.User, ctx = a.sender.User, withUser{ctx, a.user}
+		}
+	}
+	attempt := a.cfg.Emit.ActionStarted(ctx, a.turnContext, t, at.Name)
 	err = &actors.Panicked{} // unless it returns
-	defer func() { a.cfg.Emit.ActionEnded(attempt, t, action.Name, err) }()
-	return a.cfg.Actions[action.Name].Perform(attempt.Context, tx, untyped.CommitAttempt{
-		MessageID: t.Message.ID, Type: t.Type, ActorID: t.ActorID, Sequence: t.Sequence, Attempt: t.Attempts,
-		Generation: t.Fence.Generation, Arguments: action.Arguments,
-	})
+	defer func() { a.cfg.Emit.ActionEnded(attempt, t, at.Name, err) }()
+	if at.Step != nil {
+		return a.runStep(attempt.Context, tx, at)
+	}
+	_, err = a.cfg.Program.Actions[at.Name].Perform(attempt.Context, tx, at)
+	return err
 }
 
-// Failed returns the name of the commit action that ran last and failed with err. The error is a *RunError if a run has staged that action.
+// withUser is the context of a transaction that also has the values of a user.
+type withUser struct {
+	context.Context
+	user context.Context
+}
+
+func (c withUser) Value(key any) any {
+	if value := c.Context.Value(key); value != nil {
+		return value
+	}
+	return c.user.Value(key)
+}
+
+// runStep runs an action, and stores the message with its outcome for the run. The savepoint lets the turn commit without a step that was refused.
+func (a *Actions) runStep(ctx context.Context, tx actors.Tx, at *untyped.CommitAttempt) error {
+	exec := func(statement string) error {
+		return untyped.LendSQL(ctx, tx, func(tx *sql.Tx) error {
+			_, err := tx.ExecContext(ctx, statement)
+			return err
+		})
+	}
+	if err := exec("SAVEPOINT lockstep_step"); err != nil {
+		return err
+	}
+	result, err := a.cfg.Program.Actions[at.Name].Perform(ctx, tx, at)
+	operation, outcome := untyped.OpFailed, untyped.Outcome{EffectID: at.Step.ID}
+	switch rejected, isRejected := errors.AsType[*actors.Rejected](err); {
+	case err == nil:
+		operation = untyped.OpDoneAlone
+		outcome.Result, err = document.Encode("result", result, a.cfg.ResultBytes)
+	case isRejected:
+		outcome.Code, outcome.Message, outcome.Details = rejected.Code, rejected.Message, rejected.Details
+		err = exec("ROLLBACK TO SAVEPOINT lockstep_step")
+	case errors.Is(err, actors.ErrCancelled):
+		outcome.Code = untyped.CodeCancelled
+		err = exec("ROLLBACK TO SAVEPOINT lockstep_step")
+	}
+	if err != nil {
+		return err
+	}
+	arguments, _ := json.Marshal(outcome) // its documents are valid
+	err = a.cfg.Host.EnqueueTx(ctx, tx, &store.Enqueue{Message: store.Message{
+		ID: ids.New(), Type: at.Actor.Type, ActorID: at.Actor.ID, Operation: operation, Arguments: arguments, Origin: store.FromActor,
+		MaxAttempts: a.cfg.Attempts, Priority: a.turn.Priority, Meta: a.cfg.Emit.Meta(ctx),
+	}})
+	if err != nil {
+		return fmt.Errorf("store the result of the step: %w", err)
+	}
+	return nil
+}
+
+// Failed returns the name of the commit action that ran last and failed with err. The error is a *RunError if a run from an earlier turn has staged it.
 func (a *Actions) Failed(err error) (name string, cause error) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.last >= a.firstOfRun {
+	last := int(a.last.Load())
+	if a.continues && last >= a.ofHandler {
 		err = &RunError{err}
 	}
-	return a.staged[a.last].Name, err
+	return a.staged[last].Name, err
 }
 
-// Sent returns the messages that the commit actions stored. They can run once the turn is committed.
-func (a *Actions) Sent() []actors.MessageRef {
-	if a == nil {
-		return nil
-	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.sent
-}
-
-// InAction reports whether ctx is that of a commit action. What it sends is sent by the actor, so no policy is asked.
-func InAction(ctx context.Context) bool { return ctx.Value(actionsKey{}) != nil }
-
-// NoteSent adds a message to Actions.Sent, if ctx is that of a commit action.
-func NoteSent(ctx context.Context, m actors.MessageRef) {
-	if a, ok := ctx.Value(actionsKey{}).(*Actions); ok {
-		a.mu.Lock()
-		a.sent = append(a.sent, m)
-		a.mu.Unlock()
+// Committed notifies what waits for the messages and the rows of the actions. The receiver may be nil.
+func (a *Actions) Committed() {
+	if a != nil {
+		a.cfg.Host.RowsWritten()
+		a.ending.Run()
 	}
 }

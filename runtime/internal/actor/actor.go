@@ -32,7 +32,7 @@ type Config struct {
 	Attempts       int    // of the messages that turns send
 	EffectAttempts int    // of effects whose definition does not say
 	Build          string // of the program, as untyped.Execution needs it
-	Actions        map[string]actors.CommitExecutor
+	Host           Host
 	Journals       map[string]journal.Limits // by actor type
 	Store          Reader
 	Emit           *telemetry.Emitter
@@ -424,10 +424,7 @@ func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *unt
 	}
 	c.DroppedEffects = x.DroppedEffects
 	if len(x.Actions) > 0 {
-		change.Actions = &Actions{cfg: a.cfg, turnContext: x.Context, turn: t, staged: x.Actions, firstOfRun: len(x.Actions)}
-		if x.ContinuesRun {
-			change.Actions.firstOfRun = x.HandlerActions
-		}
+		change.Actions = a.newActions(t, x)
 		c.Action = change.Actions.run
 	}
 	for _, r := range x.Reminders {

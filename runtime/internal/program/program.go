@@ -33,18 +33,18 @@ type Program struct {
 	QueueEffects map[string][]string
 	QueueNames   []string // sorted
 
-	Actions map[string]actors.CommitExecutor
+	Actions map[string]*untyped.CommitActionDefinition
 
 	JobTypes  []string              // those of TypeNames that are jobs
 	Schedules map[string][]Schedule // by the name of the job
 }
 
 // New indexes the parts of a program. The error joins all mistakes: what is defined twice, what does not fit, and what has no executor.
-func New(types []actors.AnyType, effects []actors.Executor, actions []actors.CommitExecutor, dialect string) (*Program, error) {
+func New(types []actors.AnyType, effects []actors.Executor) (*Program, error) {
 	p := &Program{
-		Types: map[string]*actors.Definition{}, Effects: map[string]actors.Executor{}, Queues: map[string]*actors.QueueDefinition{}, Actions: map[string]actors.CommitExecutor{},
+		Types: map[string]*actors.Definition{}, Effects: map[string]actors.Executor{}, Queues: map[string]*actors.QueueDefinition{}, Actions: map[string]*untyped.CommitActionDefinition{},
 	}
-	return p, errors.Join(p.addTypes(types), p.addJobs(), p.addEffects(effects), p.addActions(actions, dialect))
+	return p, errors.Join(p.addTypes(types), p.addJobs(), p.addEffects(effects), p.addActions())
 }
 
 func (p *Program) addTypes(types []actors.AnyType) error {
@@ -136,31 +136,15 @@ func (p *Program) groupEffects(effects map[string]*untyped.EffectDefinition) {
 	p.QueueNames = slices.Sorted(maps.Keys(p.QueueEffects))
 }
 
-func (p *Program) addActions(executors []actors.CommitExecutor, dialect string) error {
+func (p *Program) addActions() error {
 	var problems []error
-	defined, by := map[string]*untyped.CommitActionDefinition{}, map[string]string{}
+	by := map[string]string{}
 	for _, typ := range p.TypeNames {
 		for name, def := range p.Types[typ].CommitActions() {
-			if defined[name] != nil {
+			if p.Actions[name] != nil {
 				problems = append(problems, fmt.Errorf("two commit actions are named %q, of %s and of %s", name, by[name], typ))
 			}
-			defined[name], by[name] = def, typ
-		}
-	}
-	for _, x := range executors {
-		if _, twice := p.Actions[x.Name]; twice {
-			problems = append(problems, fmt.Errorf("commit action %q has two executors", x.Name))
-		}
-		p.Actions[x.Name] = x
-		if def := defined[x.Name]; def == nil {
-			problems = append(problems, fmt.Errorf("commit action %q has an executor, but no actor type defines it", x.Name))
-		} else if err := x.Fits(def, dialect); err != nil {
-			problems = append(problems, err)
-		}
-	}
-	for name := range defined {
-		if _, ok := p.Actions[name]; !ok {
-			problems = append(problems, fmt.Errorf("commit action %q of %s has no executor: add one to Config.Actions", name, by[name]))
+			p.Actions[name], by[name] = def, typ
 		}
 	}
 	return errors.Join(problems...)

@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// WithRuled returns the listed types, followed by those that only the rules of a policy register. A listed type replaces those of its name.
+// WithRuled returns the listed types, followed by those that only the rules of a policy register, and those of rows. A listed type replaces those of its name.
 // If the policy has two types with one name, both are returned, so that the runtime reports them.
 func WithRuled(listed []actors.AnyType, policy actors.Policy) []actors.AnyType {
 	all := slices.Clip(listed)
@@ -18,13 +18,25 @@ func WithRuled(listed []actors.AnyType, policy actors.Policy) []actors.AnyType {
 			all = append(all, typ)
 		}
 	}
+	for _, query := range all {
+		for _, def := range query.Definition().RowActors { // each write of such a row can notify its actor
+			if !slices.ContainsFunc(all, func(other actors.AnyType) bool { return other.Definition() == def }) {
+				all = append(all, rowType{def})
+			}
+		}
+	}
 	return all
 }
+
+// rowType is an actor type that the live query of its row registers.
+type rowType struct{ def *actors.Definition }
+
+func (t rowType) Definition() *actors.Definition { return t.def }
 
 // Unlisted returns the names of the actor types that only the rules of a policy register.
 func Unlisted(listed []actors.AnyType, policy actors.Policy) (names []string) {
 	for _, typ := range WithRuled(listed, policy)[len(listed):] {
-		if def := typ.Definition(); def.LiveQuery == nil {
+		if def := typ.Definition(); def.LiveQuery == nil && def.Row == nil {
 			names = append(names, def.Name)
 		}
 	}
@@ -40,7 +52,7 @@ func hasNameOf(types []actors.AnyType, typ actors.AnyType) bool {
 func (p *Program) CheckUnlisted(names []string) error {
 	var problems []error
 	for _, name := range names {
-		if def := p.Types[name]; !hasKeysOf(p.Effects, def.Effects()) || !hasKeysOf(p.Actions, def.CommitActions()) {
+		if !hasKeysOf(p.Effects, p.Types[name].Effects()) {
 			problems = append(problems, fmt.Errorf("a rule registers the actor type %q, which lacks an executor: "+
 				"if only other processes should run that type, leave its rules out of this policy", name))
 		}

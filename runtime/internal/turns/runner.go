@@ -194,9 +194,7 @@ func (r *Runner) committed(act *activation, t *store.Turn, c *store.Commit, chan
 			r.Notify.RunEnded(act.Address, c.Run)
 		}
 	}
-	for _, m := range change.Actions.Sent() {
-		r.Notify.WorkForAll(tasks.Messages, m.Type, 0)
-	}
+	change.Actions.Committed()
 	now := act.databaseTime(t)
 	r.notifyOutboxes(c, now)
 	r.next(act, c.NextTurn, c.NextDue, now, c.ClaimNext)

@@ -21,37 +21,6 @@ var (
 	actionRelease   = declare("ActionRelease")
 )
 
-// Action performs a commit action with a function that gets the transaction in which the turn commits:
-//
-//	runtime.Config{Actions: []actors.CommitExecutor{mysql.Action(Record, record)}}
-//
-// The function's writes commit with the turn or not at all. All actions of a turn share the time limit Config.WriteLimit, and this
-// process commits nothing else meanwhile. At the limit, the function's ctx and its statements are cancelled. Every call to a
-// runtime except TellTx (with Tx(tx)) refuses that ctx. A message sent with TellTx needs no Announce.
-//
-// An error or a panic fails the turn's attempt. actors.Reject rejects the message permanently and discards the turn. A violated
-// constraint makes the message a dead letter without further attempts. The function may run again for the same message after a
-// rollback. After a deadlock it runs again at once.
-//
-// The function must not end the transaction: Commit and Rollback on its tx fail the attempt. The store cannot intercept the
-// statements COMMIT and ROLLBACK, or those that commit implicitly on MySQL (such as CREATE and ALTER). They make the message a
-// dead letter at once, and what they committed stays.
-//
-// The transaction has the store's SQL mode and character set. After Open it also lacks the DSN's parseTime and session variables, such as
-// time_zone. After New it has those of the application's pool.
-func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
-	if do == nil {
-		return action.By("mysql", nil)
-	}
-	return action.By("mysql", func(ctx context.Context, tx actors.Tx, c actors.Committing[In]) error {
-		t, ok := tx.(transaction)
-		if !ok {
-			return actors.ErrForeignTransaction
-		}
-		return do(ctx, t.tx, c)
-	})
-}
-
 // flushOrAct writes a flush. If its only commit has an action, the action runs first, while the lease holds and under the lock of the actor.
 func (w *work) flushOrAct(f *store.Flush) error {
 	c, _ := f.ActionCommit()

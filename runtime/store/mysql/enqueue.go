@@ -16,6 +16,9 @@ type transaction struct{ tx *sql.Tx }
 
 func (transaction) Dialect() string { return "mysql" }
 
+// Lend is for untyped.Lend.
+func (t transaction) Lend(_ context.Context, _ bool, f func(tx any) error) error { return f(t.tx) }
+
 // Tx lets TellTx join an application's transaction on the same database, at any isolation level. The actor is locked until that
 // transaction ends. The runtime's writes for this actor wait meanwhile, and delay other actors by at most 150 ms at a time.
 // Transactions that send to several actors should do so in the same order, or they may deadlock.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
@@ -62,28 +63,45 @@ func (s *engine) Pause(ctx context.Context, k store.Key, paused bool) (o store.O
 
 // Destroy removes the instance and all that can act or be addressed. It waits for other transactions that have locked the instance.
 func (s *engine) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
-	err = s.write(ctx, "destroy an actor", func(w *work) error {
-		d = store.Destroyed{}
-		i, err := w.lockActor(k)
-		if err != nil {
-			return err
-		}
-		if i == nil { // the replica may lack an earlier Destroy
-			return w.confirm()
-		}
-		d = store.Destroyed{Existed: true, Instance: i.ID}
-		if err := w.answerWaited(i.ID); err != nil {
-			return err
-		}
-		if err := w.destroy(i.ID); err != nil {
-			return err
-		}
-		return w.save()
-	})
+	err = s.write(ctx, "destroy an actor", func(w *work) error { return w.destroyActor(k, &d) })
 	if err != nil {
 		return store.Destroyed{}, err
 	}
 	return d, nil
+}
+
+// DestroyTx is Destroy in a transaction that the store has handed out.
+func (s *engine) DestroyTx(ctx context.Context, tx actors.Tx, k store.Key) (d store.Destroyed, err error) {
+	t, ok := tx.(transaction)
+	if !ok {
+		return d, actors.ErrForeignTransaction
+	}
+	w := newWork(&session{store: s, q: t.tx, ctx: ctx})
+	settings, err := w.checkDatabase()
+	if err != nil {
+		return d, err
+	}
+	err = w.withTexts(settings, func() error { return w.destroyActor(k, &d) })
+	return d, translate("destroy an actor", err)
+}
+
+func (w *work) destroyActor(k store.Key, d *store.Destroyed) error {
+	*d = store.Destroyed{}
+	i, err := w.lockActor(k)
+	if err != nil {
+		return err
+	}
+	if i == nil { // the replica may lack an earlier Destroy
+		return w.confirm()
+	}
+	*d = store.Destroyed{Existed: true, Instance: i.ID}
+	if err := w.answerWaited(i.ID); err != nil {
+		return err
+	}
+	if err := w.destroy(i.ID); err != nil {
+		return err
+	}
+	return w.save()
 }
 
 // answerWaited answers the runs that wait for messages of an actor.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -19,40 +18,11 @@ var (
 	actionRelease   = declare("ActionRelease")
 )
 
-// Action performs a commit action with a function that gets the transaction in which the turn commits:
+// runAction runs the action of c if the fence holds. Otherwise c.Outcome has the reason. The caller then locks the instance, and checks
+// the fence again.
 //
-//	runtime.Config{Actions: []actors.CommitExecutor{postgres.Action(Record, record)}}
-//
-// The function's writes commit with the turn or not at all. The actions of a turn share Config.WriteLimit, and most other
-// writes of this process wait meanwhile. The function's ctx ends at that limit. Every runtime call except TellTx (with Tx(tx)) refuses
-// that ctx. Messages sent with TellTx need no Announce.
-//
-// An error or a panic fails the turn's attempt. So does a failed statement, unless it ran in a nested transaction (tx.Begin).
-// actors.Reject rejects the message permanently and discards the turn. A violated constraint makes the message a dead letter
-// without further attempts.
-//
-// The function must not end the transaction: Commit and Rollback fail the attempt. The store cannot intercept COMMIT and
-// ROLLBACK sent as statements. They make the message a dead letter at once, and what they committed stays.
-//
-// The function may use SET LOCAL ROLE and set_config. They also hold for the later actions of the turn, but the store's own statements
-// keep its role. [WithSQL] turns the transaction into a *sql.Tx.
-//
-// The function may run again for the same message after a rollback. After a deadlock or a serialization failure, it runs again at once.
-func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
-	if do == nil {
-		return action.By("postgres", nil)
-	}
-	return action.By("postgres", func(ctx context.Context, tx actors.Tx, c actors.Committing[In]) error {
-		t, ok := tx.(transaction)
-		if !ok {
-			return actors.ErrForeignTransaction
-		}
-		return do(ctx, t.tx, c)
-	})
-}
-
-// runAction locks the instance of c and runs its action if the fence holds. Otherwise c.Outcome has the reason. The caller
-// loads its rows afterwards, because the action may have sent messages.
+// The instance is not locked while the action runs. A form locks a row and then the mailbox of that row's actor, so an action that waited
+// for the row with the lock of the mailbox would deadlock.
 func (w *work) runAction(c *store.Commit, how statement) error {
 	conn, ok := w.to.(*pgxpool.Conn)
 	if !ok {
@@ -63,7 +33,10 @@ func (w *work) runAction(c *store.Commit, how statement) error {
 		return err
 	}
 	check := newWork(w.pipe)
+	check.add(savepoint, nil)
 	check.lock(how, []string{c.Fence.Instance}, nil)
+	check.add(savepointUndo, nil) // releases the lock
+	check.add(savepointDone, nil)
 	check.query(settingsDefault, nil)
 	check.add(roleNote, nil)
 	session := check.identify()

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 
 	"github.com/jackc/pgx/v5"
@@ -21,6 +22,14 @@ type transaction struct {
 }
 
 func (transaction) Dialect() string { return "postgres" }
+
+// Lend is for untyped.Lend.
+func (t transaction) Lend(ctx context.Context, asSQL bool, f func(tx any) error) error {
+	if !asSQL {
+		return f(t.tx)
+	}
+	return WithSQL(ctx, t.tx, func(tx *sql.Tx) error { return f(tx) })
+}
 
 // Tx lets TellTx join an application's transaction on the same database. From the enqueue to the end of the transaction that
 // actor is busy for other transactions. Other actors are not affected.

@@ -108,6 +108,7 @@ func (w *work) flush(f *store.Flush, how statement) error {
 		if err := w.runAction(f.Commits[0], how); err != nil || f.Commits[0].Outcome != store.Done {
 			return err
 		}
+		how = lockWait // the work of the action must not be lost to a transaction that has only sent a message
 	}
 	if len(f.Delivered) > 0 {
 		w.exec(broadcastDelivered, f.Delivered)

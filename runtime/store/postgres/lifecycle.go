@@ -5,6 +5,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
@@ -54,37 +55,49 @@ func (w *work) pause(k store.Key, paused bool) (store.Outcome, error) {
 
 // Destroy deletes an actor's instance and its pending work. Sweep deletes its history later.
 func (s *engine) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
-	err = s.transact(ctx, "destroy an actor", lockTimeout, func(w *work) error {
-		d = store.Destroyed{}
-		var waited []*mailbox.Message
-		w.query(destroyLock, func(rows pgx.Rows) error {
-			d.Existed = true
-			return rows.Scan(&d.Instance)
-		}, k.Type, k.ID)
-		w.query(messagesWaited, func(rows pgx.Rows) error {
-			m := &mailbox.Message{}
-			waited = append(waited, m)
-			return rows.Scan(&m.ID, &m.Instance, &m.MaxAttempts, (*[]byte)(&m.Caller))
-		}, k.Type, k.ID)
-		w.clock(&w.Now)
-		if err := w.sync(); err != nil {
-			return err
-		}
-		if !d.Existed { // the standby may lack an earlier Destroy
-			w.exec(confirmWork)
-			return nil
-		}
-		w.destroy(d.Instance)
-		if err := w.Destroyed(waited); err != nil {
-			return err
-		}
-		w.save()
-		return nil
-	})
+	err = s.transact(ctx, "destroy an actor", lockTimeout, func(w *work) error { return w.destroyActor(k, &d) })
 	if err != nil {
 		return store.Destroyed{}, err
 	}
 	return d, nil
+}
+
+// DestroyTx is Destroy in a transaction that the store has handed out.
+func (s *engine) DestroyTx(ctx context.Context, tx actors.Tx, k store.Key) (d store.Destroyed, err error) {
+	t, ok := tx.(transaction)
+	if !ok {
+		return d, actors.ErrForeignTransaction
+	}
+	err = s.joinTx(ctx, t.tx, func(w *work) error { return w.destroyActor(k, &d) })
+	return d, translate("destroy an actor", t.edit.noteError("", err))
+}
+
+func (w *work) destroyActor(k store.Key, d *store.Destroyed) error {
+	*d = store.Destroyed{}
+	var waited []*mailbox.Message
+	w.query(destroyLock, func(rows pgx.Rows) error {
+		d.Existed = true
+		return rows.Scan(&d.Instance)
+	}, k.Type, k.ID)
+	w.query(messagesWaited, func(rows pgx.Rows) error {
+		m := &mailbox.Message{}
+		waited = append(waited, m)
+		return rows.Scan(&m.ID, &m.Instance, &m.MaxAttempts, (*[]byte)(&m.Caller))
+	}, k.Type, k.ID)
+	w.clock(&w.Now)
+	if err := w.sync(); err != nil {
+		return err
+	}
+	if !d.Existed { // the standby may lack an earlier Destroy
+		w.exec(confirmWork)
+		return nil
+	}
+	w.destroy(d.Instance)
+	if err := w.Destroyed(waited); err != nil {
+		return err
+	}
+	w.save()
+	return nil
 }
 
 // destroy queues the deletion of locked instances. Each table takes one statement for all of them.

@@ -17,7 +17,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 )
 
-// WithSQL calls f with a *sql.Tx that runs its statements in tx, and returns the error of f. It lets the function of an [Action] use
+// WithSQL calls f with a *sql.Tx that runs its statements in tx, and returns the error of f. It lets a function that has a pgx.Tx use
 // libraries that need database/sql, such as GORM and sqlx:
 //
 //	return postgres.WithSQL(ctx, tx, func(tx *sql.Tx) error { … })
@@ -25,7 +25,7 @@ import (
 // The *sql.Tx works until f returns, and its statements end with ctx. Its Commit and Rollback do not end tx, and make WithSQL return an
 // error. Columns have the values that pgx's own driver for database/sql gives them, but sql.ColumnType has only their names.
 //
-// The functions of web.Write and of live queries do not need WithSQL: they can take a *sql.Tx.
+// The functions of web.Write, commit actions and live queries do not need WithSQL: they can take a *sql.Tx.
 func WithSQL(ctx context.Context, tx pgx.Tx, f func(tx *sql.Tx) error) (err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -2,13 +2,11 @@ package sqlite
 
 import (
 	"context"
-	"database/sql"
 	"database/sql/driver"
 	"fmt"
 
 	modernc "modernc.org/sqlite"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/lend"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
@@ -19,31 +17,6 @@ var (
 	actionSavepoint = declare("ActionSavepoint")
 	actionRelease   = declare("ActionRelease")
 )
-
-// Action performs a commit action with a function that gets the transaction in which the turn commits:
-//
-//	runtime.Config{Actions: []actors.CommitExecutor{sqlite.Action(Record, record)}}
-//
-// The function's writes commit with the turn or not at all. The actions of a turn share Config.WriteLimit, and the turns of all
-// actors wait meanwhile. At that limit, the function's ctx ends and its statements are cancelled. Every runtime call except
-// TellTx (with Tx(tx)) refuses that ctx. Messages sent with TellTx need no Announce.
-//
-// An error or a panic fails the turn's attempt. So does any attempt to end the transaction. actors.Reject rejects the message
-// permanently and discards the turn. A violated constraint makes the message a dead letter without further attempts.
-//
-// The function may run again for the same message after a rollback.
-func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
-	if do == nil {
-		return action.By("sqlite", nil)
-	}
-	return action.By("sqlite", func(ctx context.Context, tx actors.Tx, c actors.Committing[In]) error {
-		t, ok := tx.(transaction)
-		if !ok {
-			return actors.ErrForeignTransaction
-		}
-		return do(ctx, t.tx, c)
-	})
-}
 
 // commitAlone flushes a commit with an action. If invalid, the error of Flush.ActionCommit, is not nil, it only returns that.
 func (s *engine) commitAlone(ctx context.Context, c *store.Commit, invalid error) error {

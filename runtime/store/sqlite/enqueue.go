@@ -19,6 +19,9 @@ type transaction struct{ tx *sql.Tx }
 
 func (transaction) Dialect() string { return "sqlite" }
 
+// Lend is for untyped.Lend.
+func (t transaction) Lend(_ context.Context, _ bool, f func(tx any) error) error { return f(t.tx) }
+
 // Tx lets TellTx join an application's transaction on the same database: one that Write handed out, or one of the
 // application's own that began IMMEDIATE, during which all actors wait.
 func Tx(tx *sql.Tx) actors.Tx { return transaction{tx} }

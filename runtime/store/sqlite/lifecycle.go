@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
@@ -46,24 +47,41 @@ func (s *engine) Pause(ctx context.Context, k store.Key, paused bool) (o store.O
 
 // Destroy deletes an actor's instance and its pending work. Sweep deletes its history later.
 func (s *engine) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
-	err = s.write(ctx, "destroy an actor", func(w *work) error {
-		d = store.Destroyed{}
-		if err := w.loadInstances(nil, []store.Key{k}); err != nil || w.Actor(k) == nil {
-			return err
-		}
-		d = store.Destroyed{Existed: true, Instance: w.Actor(k).ID}
-		if err := w.answerWaited(d.Instance); err != nil {
-			return err
-		}
-		if err := w.destroy(d.Instance); err != nil {
-			return err
-		}
-		return w.save()
-	})
+	err = s.write(ctx, "destroy an actor", func(w *work) error { return w.destroyActor(k, &d) })
 	if err != nil {
 		return store.Destroyed{}, err
 	}
 	return d, nil
+}
+
+// DestroyTx is Destroy in a transaction that the store has handed out.
+func (s *engine) DestroyTx(ctx context.Context, tx actors.Tx, k store.Key) (d store.Destroyed, err error) {
+	t, ok := tx.(transaction)
+	if !ok {
+		return d, actors.ErrForeignTransaction
+	}
+	w := newWork(&txSession{ctx: ctx, tx: t.tx, texts: s.texts, count: &s.statements}, s)
+	if err := w.join(ctx, t.tx); err != nil {
+		return d, err
+	}
+	w.Now = s.now()
+	err = w.destroyActor(k, &d)
+	return d, translate("destroy an actor", err)
+}
+
+func (w *work) destroyActor(k store.Key, d *store.Destroyed) error {
+	*d = store.Destroyed{}
+	if err := w.loadInstances(nil, []store.Key{k}); err != nil || w.Actor(k) == nil {
+		return err
+	}
+	*d = store.Destroyed{Existed: true, Instance: w.Actor(k).ID}
+	if err := w.answerWaited(d.Instance); err != nil {
+		return err
+	}
+	if err := w.destroy(d.Instance); err != nil {
+		return err
+	}
+	return w.save()
 }
 
 // answerWaited answers the runs that wait for messages of an actor.

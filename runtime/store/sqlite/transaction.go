@@ -184,6 +184,9 @@ func (s *engine) Write(ctx context.Context, f func(ctx context.Context, tx *sql.
 	if s.isClosed() {
 		return errClosed
 	}
+	var ending untyped.Ending
+	defer ending.Run()
+	ctx = untyped.WithEnding(ctx, &ending)
 	if s.shared != nil {
 		return s.writeOn(ctx, s.shared, f)
 	}
@@ -237,7 +240,7 @@ func callLimited(ctx context.Context, one *sql.Conn, tx *sql.Tx, f func(ctx cont
 		stop()
 		_ = one.Raw(func(any) error { allow(); return nil }) // waits for a statement that a goroutine of f may be running
 	}()
-	return f(untyped.WithTransaction(ctx), tx)
+	return f(untyped.WithTransaction(ctx, Tx(tx)), tx)
 }
 
 // beginContext bounds the wait for the file's lock without binding the transaction: database/sql watches Done only.

@@ -96,9 +96,9 @@ func (r *Rows) ScanAmong(ctx context.Context, db statement.Querier, ids []string
 	return nil
 }
 
-// CanInsertAll reports whether InsertAll is allowed. A function for writes and a history each need the rows one by one.
+// CanInsertAll reports whether InsertAll is allowed. A hook, a history, a condition and the actors of reused keys each need the rows one by one.
 func (r *Rows) CanInsertAll() bool {
-	return !r.isObserved() && !r.lacksScope()
+	return !r.isObserved() && !r.lacksScope() && (len(r.actorTypes) == 0 || !r.IsExisting())
 }
 
 // InsertAll stores rows without files and lines, and returns their ids. Its error does not say which row was refused.

@@ -97,9 +97,11 @@ func (d *deleter) delete(ctx context.Context, tx *sql.Tx, ids []string, hasHook 
 	}
 	remove := func() error {
 		count, err := d.remove(ctx, tx, ids)
-		if err == nil {
-			ids, d.result.Count = nil, d.result.Count+count
+		if err != nil {
+			return err
 		}
+		err = d.notifyDeleted(ctx, ids)
+		ids, d.result.Count = nil, d.result.Count+count
 		return err
 	}
 	if err := w.callHook(ctx, tx, remove); err != nil {

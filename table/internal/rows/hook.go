@@ -35,7 +35,12 @@ func (t *Table) AddHook(hook Hook) {
 
 // isObserved reports whether a write needs the row as it was before.
 func (t *Table) isObserved() bool {
-	return t.def.History || t.hooks.Load() != nil
+	return t.def.History || t.seesEachRow()
+}
+
+// seesEachRow reports whether a hook or a condition must see each written row.
+func (t *Table) seesEachRow() bool {
+	return t.hooks.Load() != nil || t.hasConditions()
 }
 
 // outerWritesKey is the key of the writes whose hooks are running, from the outermost.

@@ -51,8 +51,8 @@ func (g *Registry) writerOf(name, structName string) *Table {
 // checkWritable returns an error if a write would miss the hook or the history of another Def, or if the user's role is unknown.
 func (r *Rows) checkWritable() error {
 	for _, other := range r.def.Registry.named(r.def.Name) {
-		if other = cmp.Or(other.parent, other); other != r.Table && other.isObserved() {
-			return fmt.Errorf("write %s: the Def for %s has a History or a function of OnWrite, so write only through that one; "+
+		if other = cmp.Or(other.parent, other); other != r.Table && (other.isObserved() || len(other.actorTypes) > 0) {
+			return fmt.Errorf("write %s: the Def for %s has a History, an actor or a function of OnWrite, so write only through that one; "+
 				"if it is for another database or another test, give each Scope its own table.Schema", r.def.Name, other.def.Row)
 		}
 	}

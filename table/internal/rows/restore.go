@@ -191,7 +191,7 @@ func finishAll(ctx context.Context, to *catalog, back ...*pendingRow) (err error
 		r := back[0].rows
 		var plain []rowDifference
 		for _, p := range back {
-			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.hooks.Load() != nil || len(p.with) > 0 {
+			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.seesEachRow() || len(p.with) > 0 {
 				break
 			}
 			plain = append(plain, rowDifference{p.id(), p.lost})

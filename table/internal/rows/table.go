@@ -62,6 +62,7 @@ type Table struct {
 
 	referenceColumns sync.Map               // see emptyReference
 	hooks            atomic.Pointer[[]Hook] // is nil or has at least one
+	actorTypes       []*ActorType
 	addingHook       sync.Mutex
 	history, deleted *Table // are nil without Users
 }

@@ -1,7 +1,7 @@
 package rows
 
 // Each way to write passes the same steps: lock the rows that the viewer sees, check the references that the viewer has entered, call the
-// hook, store the row, and record its history. From the hook on, the steps reach all rows of the scope.
+// hook, store the row, record its history, and notify its actors. From the hook on, the steps reach all rows of the scope.
 
 import (
 	"context"
@@ -139,7 +139,7 @@ func (r *Rows) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments st
 // lockVisible locks rows, and returns the ids of those that the viewer sees, each once and from the oldest. It leaves both to the
 // statement that writes if that needs no more.
 func (r *Rows) lockVisible(ctx context.Context, tx *sql.Tx, ids []string) ([]string, error) {
-	if err := r.checkWritable(); err != nil || !r.isObserved() && r.keeps == nil && !r.restrictions.Narrows(r.def.Name) {
+	if err := r.checkWritable(); err != nil || !r.isObserved() && r.keeps == nil && len(r.actorTypes) == 0 && !r.restrictions.Narrows(r.def.Name) {
 		return ids, err
 	}
 	if err := r.lock(ctx, tx, ids); err != nil {
@@ -161,7 +161,7 @@ func (w *write) checkEntered(ctx context.Context, tx *sql.Tx, viewer *Rows, stor
 	return r.checkLineReferences(ctx, tx, stored, w.row)
 }
 
-// finish calls the hook, stores the row, and records its history.
+// finish calls the hook, stores the row, records its history, and notifies its actors.
 func (w *write) finish(ctx context.Context, tx *sql.Tx) error {
 	err := w.callHook(ctx, tx, func() error {
 		if err := w.store(ctx, tx); err != nil {
@@ -175,12 +175,15 @@ func (w *write) finish(ctx context.Context, tx *sql.Tx) error {
 	if err := w.store(ctx, tx); err != nil {
 		return err
 	}
-	return w.record(ctx, tx)
+	if err := w.record(ctx, tx); err != nil {
+		return err
+	}
+	return w.notifyActors(ctx, tx)
 }
 
 // finishStored is finish for a row that SQL has written already.
 func (w *write) finishStored(ctx context.Context, tx *sql.Tx) error {
-	if w.all.hooks.Load() == nil {
+	if !w.all.seesEachRow() {
 		return w.record(ctx, tx)
 	}
 	if err := w.reload(ctx, tx); err != nil {

@@ -229,6 +229,10 @@ func (b *Batch) Enqueue(e *store.Enqueue) error {
 		e.Outcome = store.Busy
 		return nil
 	}
+	if i == nil && e.IfExists {
+		e.Outcome = store.Missing
+		return nil
+	}
 	if i == nil {
 		id, err := NewID()
 		if err != nil {

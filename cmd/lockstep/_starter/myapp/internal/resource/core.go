@@ -36,7 +36,7 @@ type core struct {
 	filterChoices     func(scope, field string) views.FirstChoices
 	history           *history // is nil for a table without one
 
-	liveTable, liveEditor, liveFacts, liveTitle *views.Keyed[Params]
+	liveTable, liveEditor, liveFacts, liveTitle, liveActors *views.Keyed[Params]
 
 	// Parts add to these.
 	hasRowPage, hasImport bool
@@ -130,6 +130,7 @@ func (c *core) defineComponents() {
 	if c.hasRowPage {
 		c.liveFacts = forViewers(false, c.table.onRow(one+"_facts", rowFacts))
 		c.liveTitle = c.table.onRow(one+"_window_title", windowTitle)
+		c.liveActors = forViewers(true, c.table.onRow(one+"_actors", rowActors)) // each viewer passes the rules of those actors
 	}
 }
 

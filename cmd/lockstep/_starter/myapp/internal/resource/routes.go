@@ -27,6 +27,7 @@ type ListRoute struct {
 
 func (c *core) routes(a *site.App, all chi.Router) {
 	c.checkTemplates()
+	c.need(c.hasRowPage || !a.HasSections(c.def.Table.Name), "a feature has a section for its rows, so add resource.RowPage to With")
 	r := c.place.enter(a, all)
 	c.mountList(a, r, ListRoute{c.place.route(c.page()), c.showList, c.toList})
 	for _, parent := range c.parents {

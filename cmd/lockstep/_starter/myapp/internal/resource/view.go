@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/table"
 	"github.com/lockstep-go/lockstep/web"
 
+	"example.com/myapp/internal/site"
 	"example.com/myapp/internal/ui"
 )
 
@@ -84,6 +85,10 @@ func (v View) editAction(id, suffix string) string {
 		return string(v.Row(id+suffix).With("back", string(v.Here)))
 	}
 	return string(v.Below("/" + id + suffix))
+}
+
+func (v View) sections(ctx context.Context, id string) []templ.Component {
+	return site.Sections(ctx, v.core.def.Table.Name, id, string(v.Row(id)))
 }
 
 func (v View) file(id, field string) ui.Link {

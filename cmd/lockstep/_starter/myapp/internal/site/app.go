@@ -72,9 +72,10 @@ func openApp(ctx context.Context, cfg config) (*App, error) {
 	return a, nil
 }
 
-// runtimeConfig joins what the accounts need with the types, rules and jobs of all features.
+// runtimeConfig joins what the accounts need with the types, rules, jobs and effects of all features.
 func (a *App) runtimeConfig() runtime.Config {
 	var types []actors.AnyType
+	var effects []actors.Executor
 	rules := slices.Concat(signInRules, linkRules, passwordRules, ownAccountRules, adminRules, a.tables.Rules())
 	jobs := []actors.JobExecutor{
 		SendLink.By(a.sendLink),
@@ -93,11 +94,15 @@ func (a *App) runtimeConfig() runtime.Config {
 		if f.Jobs != nil {
 			jobs = append(jobs, f.Jobs(a)...)
 		}
+		if f.Effects != nil {
+			effects = append(effects, f.Effects(a)...)
+		}
 	}
 	return runtime.Config{
 		Types:           types,
 		Policy:          actors.Rules(rules...),
 		Jobs:            jobs,
+		Effects:         effects,
 		Events:          a.metrics.Event,
 		InstallTriggers: !a.config.isCommand,
 		SingleOwner:     a.config.singleOwner,

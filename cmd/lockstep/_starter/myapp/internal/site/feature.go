@@ -22,6 +22,9 @@ type Feature struct {
 	Jobs   func(*App) []actors.JobExecutor
 	Routes func(*App, chi.Router) // for signed-in users
 
+	Effects  func(*App) []actors.Executor // of its actors and workflows
+	Sections []Section                    // show its actors on the pages of their rows
+
 	Middleware func(*App) func(http.Handler) http.Handler // for the pages of all features, and the connections of open pages
 	Sidebar    templ.Component                            // stands above the menu
 	Related    []RelatedList                              // its lists on the pages of other tables' rows

@@ -1,7 +1,7 @@
 package site
 
 // This file has what the handlers and jobs of a feature get from the App. Add a method here to give them a setting or a client of yours.
-// Feature.Jobs is called before the runtime is open, so a job calls these methods when it runs.
+// Feature.Jobs and Effects are called before the runtime is open, so an executor calls these methods when it runs.
 
 import (
 	"context"
@@ -32,7 +32,7 @@ func (a *App) Sessions() *scs.SessionManager { return a.sessions.SessionManager 
 // BaseURL returns the address at which browsers reach the site, without a slash at its end.
 func (a *App) BaseURL() string { return a.config.baseURL }
 
-// SendMail sends an e-mail in plain text. Call it from a job, which is retried while the mail server is down.
+// SendMail sends an e-mail in plain text. Call it from a job or an effect, which is retried while the mail server is down.
 func (a *App) SendMail(ctx context.Context, to, subject, body string) error {
 	return a.config.mailer.send(ctx, message{to: to, subject: subject, body: body})
 }

@@ -154,6 +154,22 @@ var PerTeam = table.Scope[TeamID]{
 	Locale:    value.Locale,
 }
 
+// TeamRow is a team as the row to which an actor belongs.
+type TeamRow struct {
+	ID   string `json:"id" db:"id" fieldtag:"read" form:"server"`
+	Name string `json:"name" db:"name" fieldtag:"title"`
+}
+
+// OneTeam gives each team an actor: table.NewActor("board", site.OneTeam, fresh). It has the id of its team, and ends with that.
+// Each role may read it, unless the actor has a rule for its readers too.
+var OneTeam = table.NewOne("one_team", table.New[TeamRow](teamAsItsOwnScope(), table.Def{Name: "teams", Alias: "t"}))
+
+func teamAsItsOwnScope() table.Scope[TeamID] {
+	scope := PerTeam
+	scope.Column, scope.Schema = "id", new(table.Schema) // a feature can still have a Def of its own for the teams
+	return scope
+}
+
 // findTeam is readTeam for rules. For the team of the request it needs no connection, so it also works in a transaction. Ask readTeam
 // about any other team there: all connections may be waiting for that transaction, and findTeam then fails at its timeout.
 func findTeam(ctx context.Context, id TeamID) (Team, error) {

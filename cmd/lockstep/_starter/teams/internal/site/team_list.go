@@ -62,6 +62,7 @@ func teamFeature() Feature {
 				return actors.AllowIf(IsSignedIn(ctx) && viewer == teamViewerOf(ctx))
 			}),
 			switcherTeam.Readers(hasShownRole),
+			OneTeam.Readers(isInTeam),
 			web.Senders(AddTeam, AnyUser),
 			web.Senders(AcceptInvitation, AnyUser),
 			web.Senders(DeclineInvitation, AnyUser),

@@ -90,6 +90,7 @@ type teamActorType struct {
 }
 
 // TeamActor marks an actor type in the types of a feature: the id of each actor is a TeamID, and the actor is destroyed with that team.
+// Its own rules alone decide who reaches it. An actor of table.NewActor with OneTeam has the same ids, and is only for those in the team.
 func TeamActor(t actors.AnyType) actors.AnyType {
 	return teamActorType{t}
 }

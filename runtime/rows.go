@@ -1,0 +1,122 @@
+package runtime
+
+// This file has what the runtime does for actors that belong to the rows of a table. Package table knows those rows.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
+	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+)
+
+var errNoRowHost = errors.New("actors of table.NewActor need a table.Engine: give its Jobs to the runtime, and call its method Attach before Run")
+
+// AttachRows gives the runtime the engine of package table. Call it before Run, and before any other call.
+func (rt engine) AttachRows(host untyped.RowHost) { rt.rows = host }
+
+// RowTypes returns the actor types that belong to rows.
+func (rt engine) RowTypes() (types []*actors.Definition) {
+	for _, name := range rt.program.TypeNames {
+		if def := rt.rowType(name); def != nil {
+			types = append(types, def)
+		}
+	}
+	return types
+}
+
+// rowType returns an actor type if it belongs to rows, and otherwise nil.
+func (rt *Runtime) rowType(name string) *actors.Definition {
+	if def := rt.program.Types[name]; def != nil && def.Row != nil {
+		return def
+	}
+	return nil
+}
+
+// RowActors lists up to limit actors of a type, behind an id.
+func (rt engine) RowActors(ctx context.Context, typ, after string, limit int) ([]store.Instance, error) {
+	return rt.store.Instances(ctx, typ, after, limit)
+}
+
+// DestroyRowActor removes an actor with the transaction of ctx. It asks no policy.
+func (rt engine) DestroyRowActor(ctx context.Context, a actors.Address) error {
+	_, err := rt.destroyInTx(ctx, untyped.TransactionIn(ctx), a)
+	return err
+}
+
+// RunsOf returns the status of the latest run of each of the actors that has had one, by id.
+func (rt engine) RunsOf(ctx context.Context, typ string, ids []string) (map[string]actors.RunStatus, error) {
+	found, err := rt.store.States(ctx, typ, ids)
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	instances := make([]string, len(found))
+	for i := range found {
+		instances[i] = found[i].ID
+	}
+	statuses, err := rt.store.ActorStatuses(ctx, instances)
+	runs := map[string]actors.RunStatus{}
+	for _, s := range statuses {
+		runs[s.Key.ID] = actors.RunStatus(s.Run)
+	}
+	return runs, err
+}
+
+// checkRowRetention refuses to let the actors of rows expire. Their workflows would then start again.
+func (rt *Runtime) checkRowRetention() error {
+	var problems []error
+	for _, def := range rt.RowTypes() {
+		if rt.cfg.Retention[def.Name].Actors > 0 {
+			problems = append(problems, fmt.Errorf("the actors of %s end with their rows, so remove Actors from their Retention", def.Name))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// startRows is the part of Run that gives rows from before a deploy their runs.
+func (rt *Runtime) startRows(ctx context.Context) error {
+	if err := rt.rows.Start(ctx); err != nil {
+		return err
+	}
+	<-ctx.Done()
+	return nil
+}
+
+// admit denies a visitor the actor of a row that they may not read. It returns the ctx for the actor's own rules.
+func (rt *Runtime) admit(ctx context.Context, r actors.Request) (context.Context, error) {
+	switch def := rt.rowType(r.Type); {
+	case def == nil || rule.IsServer(ctx):
+		return ctx, nil
+	case rt.rows == nil:
+		return nil, &rule.Missing{Advice: errNoRowHost.Error()}
+	default:
+		return rt.rows.Admit(ctx, def, r.ID)
+	}
+}
+
+// visitorOf returns the user who makes a call to the actor of a row. It is "" for other actors, and for the server.
+func (rt *Runtime) visitorOf(ctx context.Context, c actors.Call) string {
+	def := rt.rowType(c.Type)
+	if def == nil || rt.rows == nil || rule.IsServer(ctx) || isOwnCall(ctx, c) {
+		return ""
+	}
+	return rt.rows.UserOf(ctx, def)
+}
+
+// ActFor implements actor.Host.
+func (h actionHost) ActFor(turn context.Context, a actors.Address, user string) (context.Context, error) {
+	if h.rows == nil {
+		return nil, errNoRowHost
+	}
+	ctx, cancel := h.withDeadline(context.Background()) // with the values of the turn, the action could send nothing
+	defer cancel()
+	defer context.AfterFunc(turn, cancel)()
+	values, err := h.rows.ActFor(ctx, h.rowType(a.Type), a.ID, user)
+	if err != nil {
+		return nil, err
+	}
+	return context.WithoutCancel(values), nil
+}

@@ -1,0 +1,228 @@
+// Package rowcheck has the job that compares the actors of a type with their rows. Writes through Rows notify the actors themselves. The
+// job does that for rows from before a deploy, for cascades, and for other programs. It also destroys the actors whose row cannot come back.
+//
+// It reads pages without a lock, and then decides about each finding again in a transaction.
+package rowcheck
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/store"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+const (
+	pageSize = 500
+	// perCommit limits the rows of a transaction. On SQLite, all other writers wait for it.
+	perCommit = 50
+	// jobTime is how long one job reads pages. It is shorter than the time that a shutdown leaves to jobs.
+	jobTime = 5 * time.Second
+	// endTime is what cancelled runs get for their compensations. The actor of a slower one is destroyed by the next hourly check.
+	endTime = 3 * time.Second
+)
+
+// Host is the program.
+type Host interface {
+	rows.Transactor
+	Runtime() *runtime.Runtime
+	// ActorType returns nil if this build has no such type.
+	ActorType(name string) *rows.ActorType
+}
+
+// position is the input of the job. It walks over the actors of a type, and then over the rows.
+type position struct {
+	Type   string `json:"type"`
+	AtRows bool   `json:"at_rows,omitempty"`
+	After  string `json:"after,omitempty"` // an id
+	// IsLastLook makes the job check one page of actors, whose runs an earlier one has cancelled.
+	IsLastLook bool `json:"last_look,omitempty"`
+}
+
+// Engine runs the checks of a program. It is safe for concurrent use.
+type Engine struct {
+	db   *sql.DB
+	host Host
+	job  *actors.JobType[position]
+}
+
+// New returns the engine of a program.
+func New(db *sql.DB, host Host) *Engine {
+	job := actors.Job[position]("check_row_actors") // the name is stored with each job
+	job.UseQueue(actors.Queue("row_checks", actors.QueueConfig{Total: actors.Limit{Concurrency: 1}}))
+	return &Engine{db, host, job}
+}
+
+// Begin enqueues a check of each actor type.
+func (e *Engine) Begin(ctx context.Context) error {
+	rt := e.host.Runtime()
+	for _, def := range rt.RowTypes() {
+		if err := e.job.Enqueue(ctx, rt, position{Type: def.Name}, actors.Replace(def.Name)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Job returns the executor that checks pages, and enqueues itself until none are left.
+func (e *Engine) Job() actors.JobExecutor {
+	return e.job.By(func(ctx context.Context, job actors.JobCall[position]) error {
+		at, a := job.In, e.host.ActorType(job.In.Type)
+		if a == nil { // a process of the new build checks it again within an hour
+			return nil
+		}
+		for end := time.Now().Add(jobTime); time.Now().Before(end); {
+			check := e.checkActors
+			if at.AtRows {
+				check = e.checkRows
+			}
+			last, err := check(ctx, a, at)
+			switch {
+			case err != nil:
+				return fmt.Errorf("compare the actors of %s with their rows: %w", a.Name, err)
+			case at.IsLastLook || last == "" && (at.AtRows || a.Condition == nil):
+				return nil
+			}
+			at.After, at.AtRows = last, at.AtRows || last == ""
+		}
+		return e.job.Enqueue(ctx, e.host.Runtime(), at, actors.IdempotencyKey(job.ID))
+	})
+}
+
+// checkActors ends those actors of a page whose row is missing. It returns the last id, or "" if no page follows.
+func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position) (last string, err error) {
+	page, err := e.host.Runtime().RowActors(ctx, a.Name, at.After, pageSize)
+	if err != nil || len(page) == 0 {
+		return "", err
+	}
+	ids := make([]string, len(page))
+	for i := range page {
+		ids[i] = page[i].Key.ID
+	}
+	found, err := a.Table.PresenceOf(ctx, e.db, ids)
+	if err != nil {
+		return "", err
+	}
+	var waiting, idle []string
+	staysForNow := false
+	for _, actor := range page {
+		switch id := actor.Key.ID; {
+		case found[id] == rows.Present:
+		case found[id] == rows.Gone && isIdle(actor):
+			idle = append(idle, id)
+		default:
+			staysForNow = staysForNow || found[id] == rows.Gone
+			if (actor.Running || actor.Scheduled) && actor.Pending == 0 { // notices must not pile up behind a blocked run
+				waiting = append(waiting, id)
+			}
+		}
+	}
+	if err := errors.Join(e.inCommits(ctx, a, waiting, e.cancel), e.inCommits(ctx, a, idle, e.destroy)); err != nil {
+		return "", err
+	}
+	if staysForNow && !at.IsLastLook {
+		at.IsLastLook = true
+		err = e.job.Enqueue(ctx, e.host.Runtime(), at, actors.Available(actors.In(endTime)))
+	}
+	return lastOf(ids), err
+}
+
+// isIdle reports whether an actor has nothing left to do. Destroying any other could skip a compensation, or lose an effect.
+func isIdle(actor store.Instance) bool { return !actor.Running && actor.Pending == 0 && !actor.Outbox }
+
+func (e *Engine) cancel(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
+	return unlessBack(ctx, tx, a, id, rows.Restorable, func() error { return a.Notify(ctx, id, untyped.RowDeleted) })
+}
+
+func (e *Engine) destroy(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
+	return unlessBack(ctx, tx, a, id, rows.Gone, func() error { return e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}) })
+}
+
+var errIsBack = errors.New("the row is back")
+
+// unlessBack acts on an actor, and undoes that if its row is more present than expected. A missing row cannot be locked, but the action
+// locks the mailbox. So a restore has either committed before, or sends its notice afterwards.
+func unlessBack(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string, atMost rows.Presence, act func() error) error {
+	err := statement.Try(ctx, tx, func() error {
+		if err := act(); err != nil {
+			return err
+		}
+		found, err := a.Table.PresenceOf(ctx, tx, []string{id})
+		if found[id] > atMost {
+			return errIsBack
+		}
+		return err
+	})
+	if errors.Is(err, errIsBack) {
+		return nil
+	}
+	return err
+}
+
+// checkRows gives those rows of a page a run that have never had one, and cancels the runs of those that do not meet the condition. It
+// returns the last id, or "" if no page follows.
+func (e *Engine) checkRows(ctx context.Context, a *rows.ActorType, at position) (last string, err error) {
+	if a.Condition == nil {
+		return "", nil
+	}
+	var ids []string
+	meets := map[string]bool{}
+	err = a.Table.EachAfter(ctx, e.db, at.After, pageSize, func(id string, row any) { ids, meets[id] = append(ids, id), a.Meets(row) })
+	if err != nil {
+		return "", err
+	}
+	runs, err := e.host.Runtime().RunsOf(ctx, a.Name, ids)
+	if err != nil {
+		return "", err
+	}
+	differing := slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
+		return meets[id] && runs[id] != "" || !meets[id] && runs[id] != actors.RunUnfinished
+	})
+	return lastOf(ids), e.inCommits(ctx, a, differing, notifyAsItIs)
+}
+
+// notifyAsItIs sends the notice for a row as it is now. The actor ignores one that it does not need.
+func notifyAsItIs(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
+	switch _, row, err := a.Table.LockInAnyScope(ctx, tx, id); {
+	case err != nil || row == nil:
+		return err
+	case a.Meets(row):
+		return a.Notify(ctx, id, untyped.RowMissed)
+	}
+	return a.Notify(ctx, id, untyped.RowLeft)
+}
+
+// inCommits calls act for each id, in short transactions.
+func (e *Engine) inCommits(ctx context.Context, a *rows.ActorType, ids []string, act func(context.Context, *sql.Tx, *rows.ActorType, string) error) error {
+	for some := range slices.Chunk(ids, perCommit) {
+		start := time.Now()
+		err := e.host.Transact(ctx, func(ctx context.Context, tx *sql.Tx) error {
+			for _, id := range some {
+				if err := act(ctx, tx, a, id); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		time.Sleep(min(time.Since(start), time.Second)) // leaves half of the time to other writers
+	}
+	return nil
+}
+
+func lastOf(page []string) string {
+	if len(page) < pageSize {
+		return ""
+	}
+	return page[len(page)-1]
+}

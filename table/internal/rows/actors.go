@@ -1,0 +1,197 @@
+package rows
+
+// This file notifies the actors of rows about writes, and finds the row of an actor. Such an actor has the id of its row, and no scope.
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/writeclient"
+	"github.com/lockstep-go/lockstep/table/internal/statement"
+)
+
+// ActorType is an actor type that belongs to the rows of a table. It does not change after the program has initialized.
+type ActorType struct {
+	*actors.Definition
+	Table *Table
+	// Condition is that of table.RunWhile, or nil. It gets a pointer to a row.
+	Condition func(row any) bool
+}
+
+// AddActorType must be called while the program initializes.
+func (t *Table) AddActorType(def *actors.Definition) *ActorType {
+	a := &ActorType{Definition: def, Table: t}
+	t.actorTypes = append(t.actorTypes, a)
+	return a
+}
+
+// hasConditions reports whether each write can start or cancel a run.
+func (t *Table) hasConditions() bool {
+	return slices.ContainsFunc(t.actorTypes, func(a *ActorType) bool { return a.Condition != nil })
+}
+
+// Meets reports whether a row meets the condition. That sees the row as a list has it, without its lines.
+func (a *ActorType) Meets(row any) bool {
+	row = CopyOf(row)
+	for _, lines := range a.Table.lines {
+		lines.In(row).SetZero()
+	}
+	return a.Condition(row)
+}
+
+// Notify sends a notice to the actor of a row, with the transaction of ctx.
+func (a *ActorType) Notify(ctx context.Context, id string, change untyped.RowChange) error {
+	to, notice := actors.Address{Type: a.Name, ID: id}, untyped.RowNotice{Change: change, Workflow: a.Row.Workflow}
+	if action := untyped.AttemptIn(ctx); action != nil && action.Step != nil && action.Actor == to {
+		notice.Run = action.Step.Run
+	}
+	err := actors.CheckID(id)
+	if err == nil {
+		_, err = writeclient.Of(ctx).TellCall(ctx, notice.Call(to))
+	}
+	if err != nil {
+		return fmt.Errorf("notify the actor %s of a row of %s: %w", a.Name, a.Table.def.Name, err)
+	}
+	return nil
+}
+
+// notifyActors runs after a row was stored. Of writes that hooks nest for one row, only the outermost counts.
+func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
+	t := w.all.Table
+	if len(t.actorTypes) == 0 || w.isWithin(ctx, func(*write) bool { return true }) {
+		return nil
+	}
+	if w.kind == Insert && t.IsExisting() { // its key can have been that of a deleted row, even of another scope
+		for _, a := range t.actorTypes {
+			if _, err := writeclient.ForHook(ctx).DestroyCall(ctx, a.Name, w.id); err != nil {
+				return err
+			}
+		}
+	}
+	if !t.hasConditions() {
+		return nil
+	}
+	var after any // the database knows the defaults, the sums and the expressions
+	if err := w.all.EachAmong(ctx, tx, []string{w.id}, func(_ string, row any) { after = row }); err != nil || after == nil {
+		return err
+	}
+	for _, a := range t.actorTypes {
+		if a.Condition == nil {
+			continue
+		}
+		var err error
+		switch before, now := w.kind == Update && a.Meets(w.before), a.Meets(after); {
+		case now && !before:
+			err = a.Notify(ctx, w.id, untyped.RowMet)
+		case before && !now:
+			err = a.Notify(ctx, w.id, untyped.RowLeft)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// notifyDeleted runs after rows were deleted.
+func (t *Table) notifyDeleted(ctx context.Context, ids []string) error {
+	for _, a := range t.actorTypes {
+		for _, id := range ids {
+			if err := a.Notify(ctx, id, untyped.RowDeleted); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// inAllScopes selects some SQL of all rows of the table.
+func (t *Table) inAllScopes(selected string) statement.Query {
+	return statement.Query{Select: selected, From: t.aliased() + " " + t.def.Joins + "\n", ID: t.id.SQL(t.def.Alias)}
+}
+
+// ScopeOf returns the scope of a row, and reports whether the row exists.
+func (t *Table) ScopeOf(ctx context.Context, db statement.Querier, id string) (scope string, exists bool, err error) {
+	q := t.inAllScopes("''")
+	if t.scopeColumn != "" {
+		q.Select = "COALESCE(CAST(" + t.def.Alias + "." + statement.Quote(t.scopeColumn) + " AS text), '')"
+	}
+	q.WhereKey(t.keyType(), id)
+	found, err := statement.Values[string](ctx, db, q, "")
+	if err != nil || len(found) == 0 {
+		return "", false, err
+	}
+	return found[0], true, nil
+}
+
+// EachAfter calls visit for up to limit rows of all scopes, in the order of their keys. It begins behind an id, unless that is "".
+func (t *Table) EachAfter(ctx context.Context, db statement.Querier, id string, limit int, visit func(id string, row any)) error {
+	q := t.inAllScopes(t.selected)
+	if q.Order = " ORDER BY " + q.ID; id != "" {
+		key, _ := t.keyType().Stored(id)
+		q.Where(q.ID+" > ?", key)
+	}
+	return q.Each(ctx, db, statement.Limit(limit, 0), func(result *sql.Rows) error {
+		row := t.NewRow()
+		if err := scan(result, t.columns, row); err != nil {
+			return err
+		}
+		visit(t.IDOf(row), row)
+		return nil
+	})
+}
+
+// LockInAnyScope locks a row and reads it without its lines. It returns nil if there is none.
+func (t *Table) LockInAnyScope(ctx context.Context, tx *sql.Tx, id string) (scope string, row any, err error) {
+	scope, exists, err := t.ScopeOf(ctx, tx, id)
+	if err != nil || !exists {
+		return "", nil, err
+	}
+	r := t.In(scope)
+	if err := r.lock(ctx, tx, []string{id}); err != nil {
+		return "", nil, err
+	}
+	err = r.EachAmong(ctx, tx, []string{id}, func(_ string, found any) { row = found })
+	return scope, row, err
+}
+
+// Presence says whether a row exists.
+type Presence int
+
+// The values of a Presence.
+const (
+	Gone Presence = iota
+	Restorable
+	Present
+)
+
+// PresenceOf finds rows of all scopes. It takes one statement, because a restore moves a row from one table to the other.
+func (t *Table) PresenceOf(ctx context.Context, db statement.Querier, ids []string) (map[string]Presence, error) {
+	present := t.inAllScopes("")
+	present.WhereKey(t.keyType(), ids...)
+	text := fmt.Sprintf("SELECT CAST(%s AS text) AS row_key, %d AS presence FROM %s WHERE %s", present.ID, Present, t.aliased(), present.Condition())
+	q := statement.Query{Select: "row_key, presence", Args: present.Args}
+	if t.hasLogs() {
+		text += fmt.Sprintf(" UNION ALL SELECT row_id, %d FROM deleted_rows WHERE %s AND row_id IN %s", Restorable, q.Bind("table_name = ?", t.def.Name), q.BindIDs(0, ids...))
+	}
+	q.From = "(" + text + ") found"
+	found := map[string]Presence{}
+	err := q.Each(ctx, db, "", func(result *sql.Rows) error {
+		var id string
+		var p Presence
+		err := result.Scan(&id, &p)
+		if p == Present {
+			id = t.keyType().IDOf(id)
+		}
+		found[id] = max(found[id], p)
+		return err
+	})
+	return found, err
+}
+
+// RejectDeleted returns the rejection of a message whose row is gone.
+func (t *Table) RejectDeleted() error { return actors.Reject("deleted", t.locale.Say(textDeleted)) }
