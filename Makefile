@@ -44,7 +44,7 @@ compile: ## fills the build cache
 	go list -export -deps work >/dev/null
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
-SLOW = '^hello$$|/(repotest|static|cmd|docs|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
+SLOW = '^hello$$|/(repotest|static|cmd|docs|examples|costs|fleet|crash|field|systemtest/rows|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
 # These packages have little or no concurrency of their own, or only serve tests. That of web is in internal/hub and web/internal. Only "make race-all" runs their tests under the race detector.

@@ -7,6 +7,7 @@
 //   - lengths: what the length of an update reveals
 //   - model: the stores and the runtime agree with a specification
 //   - neighbors: the library works with scs and the SDK of OpenTelemetry
+//   - rows: the workflows of rows survive processes that are killed
 //   - upgrade: the data of each release opens, and the last release works beside the current code
 //
 // It is a module of its own, so that applications do not get its requirements.

@@ -29,7 +29,7 @@ var others = []suite{
 	{name: "servers", content: "the rest of the library on PostgreSQL, MySQL, NATS, Redis and S3, and processes that crash", waiting: 2, patterns: []string{
 		"./internal/systemtest/field", "./internal/systemtest/crash", "./runtime", "./table", "./livequery", "./sqldb",
 		"./runtime/internal/queries",
-		"./runtime/bus/redis", "./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model",
+		"./runtime/bus/redis", "./runtime/bus/nats", "./web/files/s3", "./internal/systemtest/model", "./internal/systemtest/rows",
 	}},
 	{name: "forms", content: "the client's forms and submits in Chromium, Firefox and WebKit", waiting: 1, patterns: []string{
 		"./static/tests/forms", "./static/tests/submits", "./static/internal/ledgertest", "./static/internal/invoicetest", "./static/tests/fields",
