@@ -61,8 +61,11 @@ type Rejected struct {
 func (e *Rejected) Error() string { return e.Code + ": " + e.Message }
 
 // Reject returns the error with which a handler refuses a message permanently. The message is not retried and does not
-// become a dead letter. The state is restored and the next message runs. The caller of Ask gets the *Rejected. If the
-// message came from Send, only operators see the rejection. Code is a letter followed by letters, digits and underscores.
+// become a dead letter. The state is restored and the next message runs. The caller of Ask or Call gets the *Rejected.
+// Code is a letter followed by letters, digits and underscores.
+//
+// No caller waits for a message from Tell or Send, a reminder, or the outcome of an effect. Operators then get the warning
+// "message.dropped" with the code, in the log and on the dashboard. Return nil if it is normal that such a message changes nothing.
 //
 // A message of more than 8 KiB is cut and ends with "…", and U+0000 and invalid UTF-8 in it become U+FFFD. A form shows all the rest. If
 // the method that decodes a form's field returns the rejection, it is about that field, and has the limit of [RejectField].

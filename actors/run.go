@@ -56,6 +56,7 @@ type run struct {
 	hasLeftRow   bool // see untyped.ActionStep
 	compensating bool
 	cancelled    error // wraps ErrCancelled, or is nil
+	byOperator   bool  // an operator has cancelled it
 	onFailure    []func(error) error
 	mistake      error // of the function's code, which fails the turn
 
@@ -230,7 +231,7 @@ func (r *run) EndTurn() error {
 	doc, err := json.Marshal(r.entry)
 	r.x.RunTurn = &untyped.RunTurn{
 		ID: r.id, Workflow: r.workflow.Name, Started: r.isFirstTurn(), Part: r.turns == 1 && r.part != nil, Turns: r.turns, Entry: doc, State: r.known,
-		Ended: r.ended, Result: r.result, Err: r.err, Caller: r.caller,
+		Ended: r.ended, Result: r.result, Err: r.err, Caller: r.caller, IsAbandoned: r.byOperator && len(r.onFailure) == 0,
 	}
 	return err
 }
@@ -385,9 +386,13 @@ func (r *run) cancel(reason string) {
 	}
 }
 
+// operatorReason is the reason with which an operator cancels a run. Histories store it, so it must not change.
+const operatorReason = "an operator has cancelled it"
+
 // setCancelled is the part of cancel that a replay repeats.
 func (r *run) setCancelled(reason string) {
 	r.cancelled = fmt.Errorf("%w: %s", ErrCancelled, reason)
+	r.byOperator = reason == operatorReason
 	for _, s := range r.steps { // a replay already has the steps of later turns, which are compensations
 		s.withdrawn = s.withdrawn || s.beganIn < r.turns
 	}
@@ -479,7 +484,7 @@ func runOperations() []*untyped.Operation {
 		switch step := in.(untyped.Outcome).EffectID; {
 		case x.Run == nil:
 		case step == "":
-			runOf(x).cancel("an operator has cancelled it")
+			runOf(x).cancel(operatorReason)
 		case runOf(x).isCallOf(step):
 			runOf(x).cancel("the run that called it was cancelled")
 		}

@@ -46,6 +46,7 @@
 //	turn_wait_seconds           p99 > 1 s; with origin="reminder" it is the lag of reminders
 //	activations_total           failed > 0: this build cannot load what is stored
 //	dead_letters_total          > 0
+//	messages_dropped_total      > 0: a handler rejects messages for which no caller waits
 //	effects_total               retried above 5 %; failed or unrecorded > 0
 //	effect_seconds              p99 near EffectTimeout
 //	reminders_total             none while there usually are some; the same for sends_total

@@ -18,6 +18,7 @@ type Metrics struct {
 	turnWait   *prometheus.HistogramVec
 	trouble    *prometheus.CounterVec // activations
 	letters    *prometheus.CounterVec
+	dropped    *prometheus.CounterVec
 	effects    *prometheus.CounterVec
 	effectTime *prometheus.HistogramVec
 	reminders  *prometheus.CounterVec
@@ -47,6 +48,7 @@ func New() *Metrics {
 	m.turnWait = m.histogram("turn_wait_seconds", "From when a message was due to its claim, by the database's clock.", "type", "origin")
 	m.trouble = m.counter("activations_total", "Activations that were lost, could not be made or could not be given back.", "type", "outcome")
 	m.letters = m.counter("dead_letters_total", "Messages that were given up.", "type", "operation")
+	m.dropped = m.counter("messages_dropped_total", "Messages whose rejection no caller has received.", "type", "operation")
 	m.effects = m.counter("effects_total", "Ends of attempts at effects.", "effect", "outcome")
 	m.effectTime = m.histogram("effect_seconds", "An attempt at an effect, with the record of its end.", "effect")
 	m.reminders = m.counter("reminders_total", "Occurrences of reminders that reached their mailbox.", "type", "operation")
@@ -119,6 +121,8 @@ func (m *Metrics) Event(_ context.Context, e runtime.Event) {
 		m.messages.WithLabelValues(e.Type, e.Operation, "duplicate").Inc()
 	case runtime.MessageRefused:
 		m.messages.WithLabelValues(e.Type, e.Operation, e.Outcome).Inc()
+	case runtime.MessageDropped:
+		m.dropped.WithLabelValues(e.Type, e.Operation).Inc()
 	case runtime.TurnCompleted:
 		m.turn(&e, "completed")
 	case runtime.TurnRejected:

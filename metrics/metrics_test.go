@@ -120,6 +120,27 @@ func TestMetricsOfARuntime(t *testing.T) {
 }
 
 // The guide's alert must fire long before a job is given up, which takes a day.
+func TestOnlyRejectionsThatNoCallerReceivesCountAsDropped(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := metrics.New()
+		rt := runtimetest.OpenConfig(t, runtime.Config{
+			Types: []actors.AnyType{jobs}, Policy: actors.InsecureAllowAll(), Events: m.Event,
+			Effects: []actors.Executor{stamp.By(func(context.Context, actors.EffectCall[string]) (string, error) { return "", nil })},
+		})
+		for range 3 {
+			if _, err := work.Tell(t.Context(), rt, jobs.Ref("a"), "refuse"); err != nil {
+				t.Fatal(err)
+			}
+		}
+		_, _ = work.Ask(t.Context(), rt, jobs.Ref("a"), "refuse")
+		synctest.Wait()
+		expect(t, scrape(t, m),
+			`lockstep_messages_dropped_total{operation="work",type="job"} 3`,
+			`lockstep_turns_total{operation="work",outcome="rejected",type="job"} 4`,
+		)
+	})
+}
+
 func TestJobThatKeepsFailingHasAGaugeUntilItSucceeds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var repaired atomic.Bool

@@ -59,6 +59,11 @@ const (
 	// The function of an effect or a job still runs 10 s after its timeout.
 	ProblemHungAttempt ProblemKind = "hung_attempt" // Type, ActorID, Name: the effect or the job
 
+	// Warnings about the events MessageDropped and RunAbandoned. They end an hour after the latest, which ActorID and MessageID name.
+	// ActorID is empty if that message has been deleted.
+	ProblemDroppedMessages ProblemKind = "dropped_messages" // Type, ActorID, MessageID, Name: the operation, ErrorKind: the rejection's code
+	ProblemAbandonedRuns   ProblemKind = "abandoned_runs"   // Type, ActorID, MessageID: that has ended the run, Name: the workflow
+
 	ProblemDatabaseDown    ProblemKind = "database_down"
 	ProblemDatabaseRefuses ProblemKind = "database_refuses_writes"
 
@@ -83,6 +88,7 @@ type Problem struct {
 
 	Type      string `json:"type,omitempty"`
 	ActorID   string `json:"actor_id,omitempty"`
+	MessageID string `json:"message_id,omitempty"`
 	Name      string `json:"name,omitempty"`
 	ErrorKind string `json:"error_kind,omitempty"`
 	ErrorText string `json:"error_text,omitempty"` // the first 500 bytes of the last error; see Admin.ReadErrors
@@ -108,6 +114,7 @@ type Overview struct {
 //
 // Only the process in which they fail knows about forms, file stores, actors that cannot be activated, stopped runs, hung attempts and live queries.
 // A program that asks once learns those of other processes with a context from WaitForReports.
+// Dropped messages and abandoned runs are counted in memory too. A process that closes leaves its counts for the others, unless it has SingleOwner.
 //
 // A form is a problem if a request got a status of 500 or above, has waited for 30 s, or was stored but not handled in time. That ends with the next
 // request of the same kind that works, or 15 s after the last failure if there were several. Without such a request, it ends after 15 minutes for status
@@ -152,7 +159,7 @@ func (s *survey) run(ctx context.Context) error {
 	}
 	for _, step := range []func(context.Context) error{
 		s.readReports, s.read, s.fileStores, s.failingForms, s.deadLetters, s.failedEffects, s.blockedRuns, s.failingWork, s.reportedFailures,
-		s.stoppedSchedules, s.lateMessages, s.queues, s.longPauses, s.checks,
+		s.stoppedSchedules, s.lateMessages, s.queues, s.talliedEvents, s.longPauses, s.checks,
 	} {
 		if err := step(ctx); err != nil {
 			return err

@@ -280,6 +280,7 @@ func (a Admin) retryRuns(ctx context.Context) (count RunRetries, err error) {
 
 // CancelRun cancels the unfinished run of an actor, as WorkflowType.CancelRun does, and reports whether there is one. The run may take its time to end.
 // If id is not empty, it must be the RunHistory.ID of the run that is unfinished at the time of the call. Another run counts as not found.
+// If the run ends as cancelled without a function of OnFailure, operators get the event RunAbandoned and a problem.
 func (a Admin) CancelRun(ctx context.Context, actor actors.Address, id string) (found bool, err error) {
 	return a.endRun(ctx, "cancel", actor, id, a.cancelRun)
 }

@@ -41,10 +41,12 @@ const (
 	RunBlocked            EventName = "run.blocked"             // its code has failed or killed its process in all attempts at a turn; the message is kept
 	RunIncompatible       EventName = "run.incompatible"        // this build cannot continue it, and leaves its actor alone for In
 	RunCompensationFailed EventName = "run.compensation_failed" // a function of OnFailure returned an error
+	RunAbandoned          EventName = "run.abandoned"           // Admin.CancelRun has ended it, and it had no function of OnFailure
 
 	MessageEnqueued  EventName = "message.enqueued"  // Outcome "transaction": stored by TellTx, whose transaction may still be rolled back
 	MessageDuplicate EventName = "message.duplicate" // its idempotency key was used before
 	MessageRefused   EventName = "message.refused"   // Outcome "full", "conflict", "refused", or "failed" if the flush failed
+	MessageDropped   EventName = "message.dropped"   // rejected, and no caller receives that; Outcome is the code of the rejection
 
 	PolicyMissing  EventName = "policy.missing"      // access denied: the function of actors.Policy that Policy names is nil
 	RuleMissing    EventName = "policy.rule_missing" // access denied: actors.Rules has no rule for it, and the log names the line to add

@@ -56,6 +56,7 @@ func (s *selfReport) Report(ctx context.Context, questions []pagereport.Question
 	}
 	s.addAttempts(&r)
 	r.Load.Pages, r.Rates = s.activity()
+	r.Tallies = s.rt.emit.Tallies()
 	for _, q := range questions {
 		var answers []pagereport.Answer
 		for _, hub := range s.allHubs() {
@@ -70,9 +71,9 @@ func (s *selfReport) Report(ctx context.Context, questions []pagereport.Question
 	return r
 }
 
-func (s *selfReport) Rates() []rates.Series {
+func (s *selfReport) Counts() reports.Report {
 	_, series := s.activity()
-	return series
+	return reports.Report{Rates: series, Tallies: s.rt.emit.Tallies()}
 }
 
 // activity returns the number of open pages, and all rates.

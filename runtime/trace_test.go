@@ -2,6 +2,7 @@ package runtime_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"os"
 	"slices"
@@ -178,8 +179,9 @@ func TestNothingIsTracedWithoutATracer(t *testing.T) {
 			t.Fatal(err)
 		}
 		stored, _, _, err := db.Message(t.Context(), m.ID)
-		if err != nil || stored.Meta != nil {
-			t.Errorf("meta %s, %v", stored.Meta, err)
+		var meta map[string]any
+		if err := errors.Join(err, json.Unmarshal(stored.Meta, &meta)); err != nil || len(meta) != 1 || meta["told"] != true {
+			t.Errorf("meta %s, %v, want only that the message was a Tell", stored.Meta, err)
 		}
 	})
 }

@@ -68,6 +68,8 @@ type RunTurn struct {
 	Result   any             // of the function
 	Err      error           // that ended the run
 	Caller   json.RawMessage // that waits for the end of the run, or nil
+
+	IsAbandoned bool // an operator has cancelled the run, and it has no function of OnFailure
 }
 
 // Parent returns the actor whose run waits for this one. It is zero if there is none, or if this run has ended.

@@ -396,7 +396,7 @@ func TestRunsAreListedCancelledAndTerminated(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if code, out, problems := s.run("runs", "cancel", "till/c"); code != 0 || out != "the run of till/c is being cancelled\n" {
+		if code, out, problems := s.run("runs", "cancel", "till/c"); code != 0 || out != "the run of till/c is being cancelled; it has no compensation, so nothing that it has done will be undone\n" {
 			t.Errorf("cancel: %d, %s%s", code, problems, out)
 		}
 		if code, out, problems := s.run("runs", "terminate", "till/d"); code != 0 || out != "the run of till/d was terminated\n" {

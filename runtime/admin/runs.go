@@ -37,7 +37,7 @@ func runs(f *flag.FlagSet) func(*call, []string) int {
 		case len(operands) == 2 && operands[0] == "show":
 			return c.showRun(operands[1], s.Details)
 		case len(operands) == 2 && operands[0] == "cancel":
-			return c.actOnRun(operands, withRunID(c.admin.CancelRun, *id), "unfinished", "is being cancelled")
+			return c.cancelRun(operands, *id)
 		case len(operands) == 2 && operands[0] == "terminate":
 			return c.actOnRun(operands, withRunID(c.admin.TerminateRun, *id), "unfinished", "was terminated")
 		case len(operands) == 2 && operands[0] == "retry":
@@ -108,6 +108,18 @@ func (c *call) actOnRun(operands []string, act func(context.Context, actors.Addr
 		return c.print(answer, func(t *table) { t.line("%s has no %s run", operands[1], kind) }, failed)
 	}
 	return c.print(answer, func(t *table) { t.line("the run of %s %s", operands[1], did) }, done)
+}
+
+// cancelRun cancels a run, and says if it has no compensation.
+func (c *call) cancelRun(operands []string, id string) int {
+	did := "is being cancelled"
+	if actor, err := parseActor(operands[1]); err == nil { // actOnRun reports the error
+		// A run that cannot be read can still be cancelled.
+		if run, found, _ := c.admin.Unchecked().Run(c.ctx, actor, false); found && run.Compensations == 0 {
+			did += "; it has no compensation, so nothing that it has done will be undone"
+		}
+	}
+	return c.actOnRun(operands, withRunID(c.admin.CancelRun, id), "unfinished", did)
 }
 
 // retryRuns exits with 1 if the policy refused the retry of a blocked run.

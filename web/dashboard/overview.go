@@ -214,7 +214,7 @@ func changeColumns(v view) []tableColumn {
 
 // publicProblem returns a problem without ids, hosts and names of people.
 func publicProblem(p runtime.Problem) runtime.Problem {
-	p.ActorID = ""
+	p.ActorID, p.MessageID = "", ""
 	switch p.Kind {
 	case runtime.ProblemSilentProcess:
 		p.Text, p.Name = "A process sends no heartbeat.", ""
@@ -230,6 +230,8 @@ func publicProblem(p runtime.Problem) runtime.Problem {
 		p.Text = "An actor of type " + p.Type + " cannot be activated."
 	case runtime.ProblemDeadLetters, runtime.ProblemFailingEffects, runtime.ProblemFailingForm, runtime.ProblemHungAttempt:
 		p.Detail = "" // it can name a build or a host
+	case runtime.ProblemDroppedMessages, runtime.ProblemAbandonedRuns:
+		p.Detail = "" // it names a message or an actor
 	}
 	return p
 }
@@ -244,6 +246,9 @@ var jobProblems = map[runtime.ProblemKind]runtime.JobState{
 func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 	if name, isJob := jobactor.Name(p.Type); isJob && jobProblems[p.Kind] != "" {
 		return "Open job", jobPath(name), []string{"state", string(jobProblems[p.Kind])}
+	}
+	if p.MessageID != "" && p.ActorID == "" { // the message has been deleted
+		return "", "", nil
 	}
 	switch p.Kind {
 	case runtime.ProblemDeadLetters:
@@ -262,7 +267,9 @@ func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 		return "Open live pages", "/pages", nil
 	case runtime.ProblemFailingEffects, runtime.ProblemFailingMessages, runtime.ProblemFailingSends, runtime.ProblemFailingReminders, runtime.ProblemFailingSetup:
 		return "Open actor", actorPath(p.Type, p.ActorID), nil
-	case runtime.ProblemBlockedRun, runtime.ProblemStoppedRun:
+	case runtime.ProblemDroppedMessages:
+		return "Open message", actorPath(p.Type, p.ActorID), []string{"message", p.MessageID}
+	case runtime.ProblemBlockedRun, runtime.ProblemStoppedRun, runtime.ProblemAbandonedRuns:
 		return "Open run", runPath(p.Type, p.ActorID), nil
 	case runtime.ProblemCheck:
 		return "Open checks", "/processes", nil

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"fmt"
 	"log/slog"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -138,5 +139,23 @@ func TestSearchFindsOnlyWhatTheOperatorMayOpen(t *testing.T) {
 		f.refuses.Store(new(func(a Access) bool { return a.ResourceID == "depot/yard" }))
 		want("y", "")
 		want(run.ID, "")
+	})
+}
+
+func TestOverviewLeadsToADroppedMessage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		loans := actors.Define("loan", func() loan { return loan{} })
+		repay := actors.Command(loans, "repay", func(*loan, *actors.Turn[loan], int) error { return actors.Reject("not_granted", loanPIN) })
+		f := newFixture(t, runtime.Config{Types: []actors.AnyType{loans}})
+		Mount(f.router, "/status", f.rt.Runtime, f.live, Public())
+		p := f.open("/")
+		m, err := repay.Tell(t.Context(), f.rt, loans.Ref("agnes"), 1)
+		failOn(t, err)
+		time.Sleep(15 * time.Second)
+		wantMatch(t, p, ".is-warn [data-problem^=dropped_messages]", `^1 loan.repay message was rejected since 00:00:00, and no caller was waiting. `+
+			`The latest is message `+m.ID+`, with the code not_granted, at 00:00:00.$`)
+		wantAbsent(t, f.send(http.MethodGet, "/status/.json", nil).body, "agnes", m.ID, loanPIN)
+		follow(p, ".notes", "Open message")
+		wantMatch(t, p, "main", `(?s)agnes.*repay.*not_granted`)
 	})
 }

@@ -33,7 +33,7 @@ func init() {
 	})
 	addRunAction("cancel", action[runKey]{
 		label:   "Cancel the run",
-		confirm: askAboutRun("Cancel the run of %s?", "Its waits end, and it begins no new steps. Steps in progress end first. Then its compensations run."),
+		confirm: askToCancelRun,
 		run:     endRun(runtime.Admin.CancelRun, "The run of %s is being cancelled."),
 	})
 	addRunAction("terminate", action[runKey]{
@@ -74,6 +74,21 @@ func askAboutRun(question, effect string) func(context.Context, source, runKey) 
 		}
 		return confirmation{question: fmt.Sprintf(question, k.title()), body: runFields(effect, k.runID)}, nil
 	}
+}
+
+// askToCancelRun is askAboutRun with a warning if the run has no compensation.
+func askToCancelRun(ctx context.Context, s source, k runKey) (confirmation, error) {
+	run, found, err := s.admin.Unchecked().Run(ctx, k.address(), false)
+	if !found {
+		return confirmation{}, cmp.Or[error](err, errNotFound)
+	}
+	k.runID = cmp.Or(k.runID, run.ID)
+	const stops = "Its waits end, and it begins no new steps. Steps in progress end first."
+	effect := stops + " Then its compensations run."
+	if run.Compensations == 0 {
+		effect = "This run has no compensation, so nothing that it has done will be undone. " + stops
+	}
+	return askAboutRun("Cancel the run of %s?", effect)(ctx, s, k)
 }
 
 // runMethod is an actorMethod that also takes the id of a run.

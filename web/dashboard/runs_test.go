@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -48,5 +49,34 @@ func TestPagesSayWhyARunIsStopped(t *testing.T) {
 		if text := run.Text(".verdict"); strings.Contains(text, loanPIN) {
 			t.Errorf("the reason shows arguments: %s", text)
 		}
+	})
+}
+
+func TestOperatorIsWarnedOfCancellingARunWithoutACompensation(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		loans := actors.Define("loan", func() loan { return loan{} })
+		grant := actors.Workflow[bool, actors.None](loans, "grant")
+		grant.Handle(func(s *loan, run *actors.Run[loan], compensates bool) (actors.None, error) {
+			if compensates {
+				run.OnFailure(func(error) error { return nil })
+			}
+			return actors.None{}, run.Await("approval", func() bool { return s.Approved })
+		})
+		f := newFixture(t, runtime.Config{Types: []actors.AnyType{loans}, Logger: slog.New(slog.DiscardHandler)})
+		Mount(f.router, "/status", f.rt.Runtime, f.live, Public())
+		for id, effect := range map[string]string{"agnes": "This run has no compensation", "bruno": "Then its compensations run"} {
+			_, err := grant.Ask(t.Context(), f.rt, loans.Ref(id), id == "bruno")
+			failOn(t, err)
+			dialog := f.open("/runs/loan/" + id + "/cancel")
+			wantMatch(t, dialog, ".confirmation", effect)
+			dialog.Submit(".confirmation", nil)
+		}
+		time.Sleep(2 * refresh)
+		p := f.open("/")
+		wantMatch(t, p, ".is-warn [data-problem^=abandoned_runs]", `^1 loan.grant run was cancelled without a compensation since [\d:]+\. `+
+			`Nothing was undone. The latest is that of loan / agnes, at [\d:]+\.$`)
+		wantAbsent(t, f.send(http.MethodGet, "/status/.json", nil).body, "agnes")
+		follow(p, ".notes", "Open run")
+		wantMatch(t, p, "main", `(?is)agnes.*cancelled`)
 	})
 }

@@ -224,6 +224,8 @@ type Change struct {
 	RunFailure telemetry.Failure // that ended it
 	Parent     actors.Address    // whose run has called this one, while it is unfinished; otherwise zero
 
+	IsRunAbandoned bool // see untyped.RunTurn.IsAbandoned
+
 	encoded  json.RawMessage
 	values   map[string]json.RawMessage
 	isReport bool // the handler has accepted a report of an effect
@@ -303,7 +305,7 @@ func (a *Actor) success(t *store.Turn, o *untyped.Operation, x *untyped.Executio
 			return nil, nil, err
 		}
 		change.RunTurns, change.RunFailure = x.RunTurn.Turns, telemetry.FailureOf(x.RunTurn.Err)
-		change.Parent = x.RunTurn.Parent()
+		change.Parent, change.IsRunAbandoned = x.RunTurn.Parent(), x.RunTurn.IsAbandoned
 		for _, e := range x.CancelledEffects {
 			m := store.Message{ID: ids.New(), Operation: e.Message.Operation, Arguments: e.Message.Arguments, MaxAttempts: a.cfg.Attempts}
 			c.CancelledEffects = append(c.CancelledEffects, &store.EffectOutcome{
@@ -473,6 +475,9 @@ func (a *Actor) StopRun() {
 		a.run = nil
 	}
 }
+
+// IsReport reports whether an operation of the actor's type carries the reports of an effect.
+func (a *Actor) IsReport(operation string) bool { return a.def.Operation(operation).IsReport }
 
 // Bytes returns the size of the state.
 func (a *Actor) Bytes() int { return len(a.encoded) + len(a.unknown) }

@@ -22,6 +22,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
 const (
@@ -38,8 +39,8 @@ const (
 type Source interface {
 	// Report returns a new report with the answers to the questions.
 	Report(ctx context.Context, questions []pagereport.Question) Report
-	// Rates returns the Rates of a report. Unlike Report, it uses neither the database nor the file store.
-	Rates() []rates.Series
+	// Counts returns a report that has only Rates and Tallies. Unlike Report, it uses neither the database nor the file store.
+	Counts() Report
 }
 
 // Report is what a process reports about itself.
@@ -53,6 +54,8 @@ type Report struct {
 	Queries []Query        `json:"queries,omitempty"`
 	Failing []Failing      `json:"failing,omitempty"`
 	Running []Attempt      `json:"running,omitempty"` // the oldest first
+
+	Tallies []telemetry.Tally `json:"tallies,omitempty"` // of dropped messages and abandoned runs
 
 	Forms []formreport.Status     `json:"forms,omitempty"`
 	Files *formreport.FilesStatus `json:"files,omitempty"` // nil if no form takes files
@@ -133,7 +136,7 @@ func KeyOf(q pagereport.Question) string {
 
 // history returns the part of the report that stays true when it gets old.
 func (r Report) history() Report {
-	old := Report{Process: r.Process, Host: r.Host, Rates: slices.Clone(r.Rates)}
+	old := Report{Process: r.Process, Host: r.Host, Rates: slices.Clone(r.Rates), Tallies: r.Tallies}
 	for i := range old.Rates {
 		old.Rates[i].Recent, old.Rates[i].Latest = 0, nil
 	}

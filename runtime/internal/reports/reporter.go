@@ -109,7 +109,7 @@ func (r *Reporter) report(ctx context.Context, reportedBefore bool) (reported bo
 }
 
 // history returns a report that has only what stays true when it gets old.
-func (r *Reporter) history() Report { return Report{Rates: r.Source.Rates()}.history() }
+func (r *Reporter) history() Report { return r.Source.Counts().history() }
 
 // questionsOf returns each question of the watching processes once. It ignores what this build cannot read.
 func questionsOf(watches []json.RawMessage) (all []pagereport.Question) {
@@ -128,11 +128,11 @@ func questionsOf(watches []json.RawMessage) (all []pagereport.Question) {
 	return all
 }
 
-// WriteLast stores the rates of a process that stops, so that a deployment leaves no gap in them. A failure loses only these rates.
+// WriteLast stores the rates and tallies of a process that stops, so that a deployment leaves no gap in them. A failure loses only these.
 func (r *Reporter) WriteLast(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	if report := r.history(); len(report.Rates) > 0 {
+	if report := r.history(); len(report.Rates) > 0 || len(report.Tallies) > 0 {
 		_ = r.Store.WriteReport(ctx, r.Process, report.encode())
 	}
 }

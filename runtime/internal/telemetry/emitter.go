@@ -31,7 +31,8 @@ type Emitter struct {
 	sink         Sink
 	sinkPanicked atomic.Bool // and that was logged
 	tracer       trace.Tracer
-	denials      denials
+	repeats      repeats
+	tallies      tallies
 	streaks      streaks
 	fullDiskAt   atomic.Int64 // Unix seconds of the last line about a full disk
 }

@@ -176,6 +176,7 @@ func (r *Runner) committed(act *activation, t *store.Turn, c *store.Commit, chan
 	}
 	r.Emit.TurnEnded(&act.attempt, t, kind, telemetry.Failure{}, 0)
 	act.Committed(c, change)
+	r.warnOperators(act, t, c, change)
 	if c.State != nil {
 		r.Activations.setCommittedState(act, stampOf(c))
 	}
