@@ -56,29 +56,35 @@ func (o *rowOwner) update(ctx context.Context, tx *sql.Tx, change rows.Hook) err
 	if action.IsOfRun && step == nil { // a refusal would block the run, and with it the notice that cancels it
 		return actors.Permanent(fmt.Errorf("a workflow has staged the update %s: use its method Call there", action.Name))
 	}
-	scope, stored, err := o.table.LockInAnyScope(ctx, tx, id)
-	w := rows.Write{Kind: rows.Update, Scope: scope, User: action.User, Before: o.table.NewRow(), After: o.table.NewRow(), Store: refuseStore}
-	switch {
-	case err != nil:
+	scope, exists, err := o.table.ScopeOf(ctx, tx, id)
+	if err != nil {
 		return err
-	case step == nil && stored == nil:
-		return o.table.RejectDeleted()
+	}
+	w := rows.Write{Kind: rows.Update, User: action.User, Before: o.table.NewRow(), After: o.table.NewRow(), Store: refuseStore}
+	if exists {
+		seen, isLocked := o.table.In(scope), false
+		if action.User != "" {
+			seen = o.table.ofUser(ctx, scope)
+		}
+		err := seen.Update(ctx, tx, id, w.After, func() error {
+			if isLocked = true; step != nil && !step.Compensates && !step.HasLeftRow && o.Condition != nil && !o.Meets(w.After) {
+				return actors.ErrCancelled
+			}
+			w.Scope, w.Before = scope, rows.CopyOf(w.After)
+			seen.Detach(w.Before)
+			return change(ctx, tx, w)
+		})
+		if _, isGone := errors.AsType[*web.Error](err); isLocked || !isGone {
+			return asRejection(err)
+		}
+	}
+	switch {
 	case step == nil:
-	case step.Compensates && stored == nil:
-		return asRejection(change(ctx, tx, w))
+		return o.table.RejectDeleted()
 	case step.Compensates:
-	case stored == nil, o.Condition != nil && !step.HasLeftRow && !o.Meets(stored):
-		return actors.ErrCancelled
+		return asRejection(change(ctx, tx, w))
 	}
-	seen := o.table.In(scope)
-	if action.User != "" {
-		seen = o.table.ofUser(ctx, scope)
-	}
-	return asRejection(seen.Update(ctx, tx, id, w.After, func() error {
-		w.Before = rows.CopyOf(w.After)
-		seen.Detach(w.Before)
-		return change(ctx, tx, w)
-	}))
+	return actors.ErrCancelled
 }
 
 func refuseStore() error {

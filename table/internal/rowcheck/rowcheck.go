@@ -191,7 +191,7 @@ func (e *Engine) checkRows(ctx context.Context, a *rows.ActorType, at position) 
 
 // notifyAsItIs sends the notice for a row as it is now. The actor ignores one that it does not need.
 func notifyAsItIs(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
-	switch _, row, err := a.Table.LockInAnyScope(ctx, tx, id); {
+	switch row, err := a.Table.LockInAnyScope(ctx, tx, id); {
 	case err != nil || row == nil:
 		return err
 	case a.Meets(row):

@@ -146,17 +146,17 @@ func (t *Table) EachAfter(ctx context.Context, db statement.Querier, id string, 
 }
 
 // LockInAnyScope locks a row and reads it without its lines. It returns nil if there is none.
-func (t *Table) LockInAnyScope(ctx context.Context, tx *sql.Tx, id string) (scope string, row any, err error) {
+func (t *Table) LockInAnyScope(ctx context.Context, tx *sql.Tx, id string) (row any, err error) {
 	scope, exists, err := t.ScopeOf(ctx, tx, id)
 	if err != nil || !exists {
-		return "", nil, err
+		return nil, err
 	}
 	r := t.In(scope)
 	if err := r.lock(ctx, tx, []string{id}); err != nil {
-		return "", nil, err
+		return nil, err
 	}
 	err = r.EachAmong(ctx, tx, []string{id}, func(_ string, found any) { row = found })
-	return scope, row, err
+	return row, err
 }
 
 // Presence says whether a row exists.

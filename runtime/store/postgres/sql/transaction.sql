@@ -1,7 +1,8 @@
 -- name: SettingsDefault
 -- Restores the connection's own settings for application code that runs in the store's transaction (G11).
-SELECT set_config(name, reset_val, true) FROM pg_settings
-WHERE name IN ('plan_cache_mode', 'enable_seqscan', 'enable_bitmapscan', 'enable_hashjoin', 'enable_mergejoin', 'jit', 'lock_timeout')
+-- NULL stands for the value of RESET. Reading that from pg_settings would take a millisecond.
+SELECT set_config(name, NULL, true)
+FROM unnest(ARRAY['plan_cache_mode', 'enable_seqscan', 'enable_bitmapscan', 'enable_hashjoin', 'enable_mergejoin', 'jit', 'lock_timeout']) name
 
 -- name: Database
 -- Returns the id of the database, to refuse transactions of other databases (G1).
