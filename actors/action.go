@@ -81,7 +81,10 @@ func (a *CommitActionType[S, In, Out]) Call(run *Run[S], in In) (Out, error) {
 func (r *run) requestAction(def *untyped.CommitActionDefinition, names *scope, in any) *step {
 	doc, err := document.Encode("commit action arguments", in, r.x.PayloadLimit())
 	s := r.request(def.Name, names.path(def.Name), doc, err, func(s *step) {
-		step := &untyped.ActionStep{ID: s.id, Run: r.id, Compensates: r.compensating, HasLeftRow: r.hasLeftRow}
+		step := &untyped.ActionStep{ID: s.id, Compensates: r.compensating}
+		if r.row != nil {
+			step.Period = r.row.Period
+		}
 		r.x.Actions = append(r.x.Actions, untyped.ActionIntent{Name: def.Name, Arguments: doc, Step: step})
 	})
 	s.action = true

@@ -54,12 +54,8 @@ func replay(d *Definition, x untyped.Execution, state any, history []untyped.His
 	id, workflow := history[0].MessageID, history[0].Operation
 	if p := entries[0].Part; p != nil {
 		id, workflow = p.Run, p.Workflow
-	} else if workflow == untyped.OpRow {
-		var start untyped.RowNotice
-		if err := document.Decode("history of a run", history[0].Arguments, &start); err != nil {
-			return nil, false, err
-		}
-		workflow = start.Workflow
+	} else if row := entries[0].Row; row != nil {
+		workflow = row.Workflow
 	}
 	w, _ := d.Workflow(workflow).(*untypedWorkflow)
 	if w == nil || w.versions[entries[0].Version] == nil {
@@ -69,8 +65,7 @@ func replay(d *Definition, x untyped.Execution, state any, history []untyped.His
 	overwrite(committed, state)
 	defer overwrite(state, committed)
 	r := newRun(w, entries[0].Version, id, state)
-	r.part = entries[0].Part
-	r.hasLeftRow = r.part != nil && r.part.HasLeftRow
+	r.part, r.row = entries[0].Part, entries[0].Row
 	r.replaying, r.caller, r.priority = true, entries[0].Caller, entries[0].Priority
 	unpassed := map[string]bool{} // waits that have ended in the history, and not in this replay
 	for n, e := range entries {
@@ -140,10 +135,10 @@ func (r *run) replayTurn(d *Definition, x untyped.Execution, h untyped.HistoryTu
 	}
 	if r.turns == 1 && r.part != nil {
 		h.Operation, h.Arguments = r.part.Workflow, r.part.Input
-	} else if r.turns == 1 && h.Operation == untyped.OpRow {
+	} else if r.turns == 1 && r.row != nil {
 		h.Operation, h.Arguments = r.workflow.Name, json.RawMessage("{}")
 	}
-	if r.turns == 1 || untyped.IsInternal(h.Operation) && d.Operation(h.Operation) != nil { // the actors may have ceased to belong to rows
+	if r.turns == 1 || untyped.IsInternal(h.Operation) && h.Operation != untyped.OpRow { // the entry has what a notice of the row has done
 		in, err := d.Operation(h.Operation).Decode(h.Arguments)
 		if err != nil {
 			return false, err

@@ -27,10 +27,11 @@ type run struct {
 	id       string
 	workflow *untypedWorkflow
 	version  int
-	part     *untyped.Part    // of the run, if it has continued as new, or nil
-	caller   json.RawMessage  // that waits for its end, or nil
-	priority untyped.Priority // of its start message and its effects
-	state    any              // *S, the same as long as the run is in memory
+	part     *untyped.Part     // of the run, if it has continued as new, or nil
+	row      *untyped.RowStart // nil unless the actor's row has started it
+	caller   json.RawMessage   // that waits for its end, or nil
+	priority untyped.Priority  // of its start message and its effects
+	state    any               // *S, the same as long as the run is in memory
 	tasks    tasks.Group
 	x        *untyped.Execution       // of the current turn
 	bind     func(*untyped.Execution) // makes the function's Turn that of x
@@ -53,7 +54,6 @@ type run struct {
 	lateRecords map[string]json.RawMessage
 
 	turns        int
-	hasLeftRow   bool // see untyped.ActionStep
 	compensating bool
 	cancelled    error // wraps ErrCancelled, or is nil
 	byOperator   bool  // an operator has cancelled it
@@ -94,6 +94,9 @@ func (s *step) isTimer() bool { return s.arguments == "" }
 // Stop implements untyped.ActiveRun.
 func (r *run) Stop() { r.tasks.Stop() }
 
+// Cancel implements untyped.ActiveRun.
+func (r *run) Cancel(reason string) { r.cancel(reason) }
+
 // runOf returns the unfinished run of a turn's actor, which must have one.
 func runOf(x *untyped.Execution) *run { return x.Run.(*run) }
 
@@ -108,7 +111,7 @@ func newRun(w *untypedWorkflow, version int, id string, state any) *run {
 
 // startRun begins a run in the turn of its start message.
 func startRun(x *untyped.Execution, w *untypedWorkflow, state, in any) error {
-	if w.followsRow() {
+	if w.actor.Row != nil && w.actor.Row.Workflow == w.Name {
 		return Reject("follows_row", "Only its row starts this workflow.")
 	}
 	if x.Run != nil {
@@ -123,16 +126,24 @@ func startRun(x *untyped.Execution, w *untypedWorkflow, state, in any) error {
 			return Reject("workflow_exists", "The actor's last run has ended, and no other may follow it.")
 		}
 	}
-	beginRun(x, w, state, in, x.Priority)
+	r := newRun(w, w.latest(), x.MessageID, state)
+	r.caller, r.priority = x.Caller, x.Priority
+	r.begin(x, in)
 	return nil
 }
 
-func beginRun(x *untyped.Execution, w *untypedWorkflow, state, in any, priority untyped.Priority) {
+// StartForRow implements untyped.Workflow. The run does not take the notice's priority, which is low for the rows from before a deploy.
+func (w *untypedWorkflow) StartForRow(x *untyped.Execution, state any, period string) {
 	r := newRun(w, w.latest(), x.MessageID, state)
-	r.caller, r.priority = x.Caller, priority
+	r.row = &untyped.RowStart{Workflow: w.Name, Period: period}
+	r.begin(x, None{})
+}
+
+// begin makes the run that of the actor, with the first entry of a history.
+func (r *run) begin(x *untyped.Execution, in any) {
 	x.Run = r
 	r.beginTurn(x)
-	r.entry.Caller, r.entry.Priority, r.noted = r.caller, r.priority, true
+	r.entry.Part, r.entry.Row, r.entry.Caller, r.entry.Priority, r.noted = r.part, r.row, r.caller, r.priority, true
 	r.start(in)
 }
 
@@ -153,7 +164,7 @@ func (r *run) start(in any) {
 func (r *run) isFirstTurn() bool { return r.turns == 1 && r.part == nil }
 
 // answersStart reports whether an error of the function is the answer to the start. A row gets no answer, so there it ends the run.
-func (r *run) answersStart() bool { return r.isFirstTurn() && !r.workflow.followsRow() }
+func (r *run) answersStart() bool { return r.isFirstTurn() && r.row == nil }
 
 // BeginTurn implements untyped.ActiveRun.
 func (r *run) BeginTurn(x *untyped.Execution, operation string) {
@@ -260,12 +271,9 @@ func (r *run) continueAsNew() error {
 		number += r.part.Number
 	}
 	next := newRun(r.workflow, r.workflow.latest(), r.id, r.state)
-	next.part = &untyped.Part{Run: r.id, Workflow: r.workflow.Name, Input: r.next.input, Number: number, HasLeftRow: r.hasLeftRow}
-	next.caller, next.priority, next.hasLeftRow = r.caller, r.priority, r.hasLeftRow
-	r.x.Run = next
-	next.beginTurn(r.x)
-	next.entry.Part, next.entry.Caller, next.entry.Priority, next.noted = next.part, next.caller, next.priority, true
-	next.start(r.next.decoded)
+	next.part = &untyped.Part{Run: r.id, Workflow: r.workflow.Name, Input: r.next.input, Number: number}
+	next.row, next.caller, next.priority = r.row, r.caller, r.priority
+	next.begin(r.x, r.next.decoded)
 	return next.EndTurn()
 }
 
@@ -502,8 +510,6 @@ func (r *run) receive(operation string, in any) {
 		for _, o := range in {
 			r.finish(untyped.OpDone, o)
 		}
-	case untyped.RowNotice:
-		r.TakeOwnWrite(in)
 	}
 }
 

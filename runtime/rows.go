@@ -5,7 +5,6 @@ package runtime
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
@@ -45,35 +44,6 @@ func (rt engine) RowActors(ctx context.Context, typ, after string, limit int) ([
 func (rt engine) DestroyRowActor(ctx context.Context, a actors.Address) error {
 	_, err := rt.destroyInTx(ctx, untyped.TransactionIn(ctx), a)
 	return err
-}
-
-// RunsOf returns the status of the latest run of each of the actors that has had one, by id.
-func (rt engine) RunsOf(ctx context.Context, typ string, ids []string) (map[string]actors.RunStatus, error) {
-	found, err := rt.store.States(ctx, typ, ids)
-	if err != nil || len(found) == 0 {
-		return nil, err
-	}
-	instances := make([]string, len(found))
-	for i := range found {
-		instances[i] = found[i].ID
-	}
-	statuses, err := rt.store.ActorStatuses(ctx, instances)
-	runs := map[string]actors.RunStatus{}
-	for _, s := range statuses {
-		runs[s.Key.ID] = actors.RunStatus(s.Run)
-	}
-	return runs, err
-}
-
-// checkRowRetention refuses to let the actors of rows expire. Their workflows would then start again.
-func (rt *Runtime) checkRowRetention() error {
-	var problems []error
-	for _, def := range rt.RowTypes() {
-		if rt.cfg.Retention[def.Name].Actors > 0 {
-			problems = append(problems, fmt.Errorf("the actors of %s end with their rows, so remove Actors from their Retention", def.Name))
-		}
-	}
-	return errors.Join(problems...)
 }
 
 // startRows is the part of Run that gives rows from before a deploy their runs.

@@ -98,7 +98,7 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 		Principals: cfg.Principals, Sessions: cfg.Sessions,
 	})
 	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), defined.CheckSchedules(cfg.PayloadBytes), rt.checkJournals(), rt.checkLimits(),
-		rt.checkActions(), rt.checkRowRetention()); err != nil {
+		rt.checkActions()); err != nil {
 		return nil, err
 	}
 	rt.recordTypes()

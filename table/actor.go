@@ -19,6 +19,7 @@ import (
 //
 // When the row is deleted, the actor's run is cancelled and its reminders are removed. Its state stays while the row can be restored. A job
 // then destroys the actor, after its compensations. That job runs after [Engine.Purge], and once an hour for the rows that other SQL has deleted.
+// In an [Existing] table, a new row can get the key of a deleted one. Its insert destroys the old actor at once, without a compensation.
 //
 //go:noinline
 func NewActor[State, T any, S ~string](name string, one *One[T, S], fresh func() State) *actors.Type[State] {
@@ -58,14 +59,14 @@ func sendersOfRow(o *rowOwner, message string, may scopeRule) actors.Rule {
 // actor type, and nothing else can start it.
 //
 // A run that has ended starts again only after its row has left the condition and met it again. If the earlier run is still unfinished
-// then, its compensations end first. What the run's own steps write neither cancels nor restarts it. An error before the first wait ends
-// the run as a later one does.
+// then, its compensations end first. What the run's own steps change neither cancels nor restarts it, unless they delete the row. An error
+// before the first wait ends the run as a later one does.
 //
 // The condition gets the stored row without its lines. Let it depend only on that row's own columns: no write reports the time, or a change
 // of another table.
 //
-// A job reads the whole table at each start of a process, and once an hour. It starts a run for each row that meets the condition and has
-// never had one, such as the rows from before the deploy. It also cancels the runs whose rows other SQL has changed.
+// A job reads the whole table at each start of a process, and once an hour. It starts and cancels the runs of the rows from before the
+// deploy, and of those that other SQL has changed. The table row_runs of [CreateTables] records which rows have got theirs.
 //
 //go:noinline
 func RunWhile[State, Out, T any](workflow *actors.WorkflowType[State, actors.None, Out], condition func(row T) bool) {
@@ -76,10 +77,10 @@ func RunWhile[State, Out, T any](workflow *actors.WorkflowType[State, actors.Non
 // NewUpdate is actors.CommitAction for the actor of a row. The function gets the locked row, and changes Write.After. That is stored as by
 // [Rows.Update], so it passes the functions of [Table.OnWrite] and the history. The function can also read and write other tables.
 //
-// A handler stages it. It then acts for the visitor who has sent the message, as a form does: the history names them, and the context has
-// what Config.AsUser gives. If their row is gone, the message is rejected.
+// A handler stages it. It then acts for the visitor who has sent the message, as a form does: it gets the row as they see it, the
+// history names them, and the context has what Config.AsUser gives. If their row is gone, the message is rejected.
 //
-// A workflow calls it as a step, and acts for no user. If the row is gone, or another write has made it leave the condition of [RunWhile],
+// A workflow calls it as a step, and acts for no user. If the row is gone, or another write has made it leave the condition of [RunWhile] since the run began,
 // the function is not called, and the run is cancelled. A compensation always calls it. Without a row, it gets the zero row and no scope.
 //
 //go:noinline

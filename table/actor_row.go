@@ -67,8 +67,9 @@ func (o *rowOwner) update(ctx context.Context, tx *sql.Tx, change rows.Hook) err
 			seen = o.table.ofUser(ctx, scope)
 		}
 		err := seen.Update(ctx, tx, id, w.After, func() error {
-			if isLocked = true; step != nil && !step.Compensates && !step.HasLeftRow && o.Condition != nil && !o.Meets(w.After) {
-				return actors.ErrCancelled
+			isLocked = true
+			if err := o.checkPeriod(ctx, tx, action, w.After); err != nil {
+				return err
 			}
 			w.Scope, w.Before = scope, rows.CopyOf(w.After)
 			seen.Detach(w.Before)
@@ -85,6 +86,18 @@ func (o *rowOwner) update(ctx context.Context, tx *sql.Tx, change rows.Hook) err
 		return asRejection(change(ctx, tx, w))
 	}
 	return actors.ErrCancelled
+}
+
+// checkPeriod returns actors.ErrCancelled for a step that is ahead of the notice which cancels its run, or whose row other SQL has changed.
+func (o *rowOwner) checkPeriod(ctx context.Context, tx *sql.Tx, action *untyped.CommitAttempt, row any) error {
+	if action.Step == nil || action.Step.Compensates || o.Condition == nil {
+		return nil
+	}
+	periods, err := o.PeriodsOf(ctx, tx, action.Actor.ID)
+	if p := periods[action.Actor.ID]; err == nil && (p.ID != action.Step.Period || !p.HasLeft && !o.Meets(row)) {
+		return actors.ErrCancelled
+	}
+	return err
 }
 
 func refuseStore() error {

@@ -1,6 +1,7 @@
 package table_test
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -36,20 +37,35 @@ type watches struct {
 	slowUndo atomic.Bool // a compensation waits for the word "undone"
 }
 
-func withWatches(t *testing.T, test func(*testing.T, *watches)) {
-	withShop(t, func(t *testing.T, s shop) { test(t, serveWatches(t, createWorkshop(s))) })
+// watchBuild is a build of the program. Its zero value has the usual workflow.
+type watchBuild struct {
+	workflow  string
+	flow      func(*watches, *watch, *actors.Run[watch]) error
+	condition func(workOrder) bool
+	isIdle    bool
 }
 
-func serveWatches(t *testing.T, of *workshop) *watches {
-	w := &watches{workshop: of}
+func withWatches(t *testing.T, test func(*testing.T, *watches)) { watchBuild{}.run(t, test) }
+
+func (b watchBuild) run(t *testing.T, test func(*testing.T, *watches)) {
+	withShop(t, func(t *testing.T, s shop) {
+		createWorkshop(s)
+		test(t, b.serve(t, s))
+	})
+}
+
+// serve starts a process on a database that has the tables of the workshop.
+func (b watchBuild) serve(t *testing.T, s shop) *watches {
+	w := &watches{workshop: &workshop{site: site{shop: defineShop(s.database, nil)}, roleLookups: new(atomic.Int64)}}
 	w.site = w.serve(t, func(p *program) {
+		p.isIdle = b.isIdle
 		w.define(p, nil)
-		w.defineActor(p)
+		w.defineActor(p, b)
 	})
 	return w
 }
 
-func (w *watches) defineActor(p *program) {
+func (w *watches) defineActor(p *program, b watchBuild) {
 	one := table.NewOne("watched_order", w.orders)
 	w.typ = table.NewActor("watch", one, func() watch { return watch{Log: []string{}, Words: []string{}} })
 	w.edit = table.NewUpdate(w.typ, "edit", w.editOrder)
@@ -67,9 +83,17 @@ func (w *watches) defineActor(p *program) {
 		w.remind.Schedule(t, actors.In(time.Hour))
 		return nil
 	})
-	w.follow = actors.Workflow[actors.None, actors.None](w.typ, "follow")
-	w.follow.Handle(w.followOrder)
-	table.RunWhile(w.follow, func(o workOrder) bool { return o.Status == "open" })
+	w.follow = actors.Workflow[actors.None, actors.None](w.typ, cmp.Or(b.workflow, "follow"))
+	w.follow.Handle(func(s *watch, run *actors.Run[watch], none actors.None) (actors.None, error) {
+		if b.flow == nil {
+			return w.followOrder(s, run, none)
+		}
+		return none, b.flow(w, s, run)
+	})
+	if b.condition == nil {
+		b.condition = func(o workOrder) bool { return o.Status == "open" }
+	}
+	table.RunWhile(w.follow, b.condition)
 
 	words := actors.Shared(w.typ, "words", func(s watch) string { return strings.Join(s.Words, " ") })
 	show := views.Component1("log", actors.Observable(w.typ, "log", func(s watch) []string { return s.Log }), func(log []string) templ.Component { return jsonOf(log) })
@@ -280,16 +304,13 @@ func TestRunIsNotCancelledOrRestartedByItsOwnSteps(t *testing.T) {
 func TestAnotherProcessContinuesARunThatHasLeftItsCondition(t *testing.T) {
 	withShop(t, func(t *testing.T, s shop) {
 		createWorkshop(s)
-		serve := func(t *testing.T) *watches {
-			return serveWatches(t, &workshop{site: site{shop: defineShop(s.database, nil)}, roleLookups: new(atomic.Int64)})
-		}
 		t.Run("first process", func(t *testing.T) {
-			w := serve(t)
+			w := watchBuild{}.serve(t, s)
 			w.setStatus("roof", "open")
 			w.tell("roof", "on_hold")
 			w.wantLog("roof", "started, on_hold")
 		})
-		w := serve(t)
+		w := watchBuild{}.serve(t, s)
 		w.check()
 		w.tell("roof", "Tiles", "end")
 		w.wantLog("roof", "started, on_hold, Tiles, ended")
@@ -308,10 +329,10 @@ func TestStepDoesNotChangeARowThatOtherSQLHasTakenOutOfTheCondition(t *testing.T
 
 func TestJobGivesOlderRowsTheirRunsAndCancelsThoseOfOtherSQL(t *testing.T) {
 	withShop(t, func(t *testing.T, s shop) {
-		of := createWorkshop(s)
+		createWorkshop(s)
 		s.insertNumbered(1100, `INSERT INTO orders (id, team_id, created, subject, status)
 			SELECT 'old' || n, 'beta', n, 'Old', CASE WHEN n % 10 = 0 THEN 'open' ELSE '' END FROM numbers`)
-		w := serveWatches(t, of)
+		w := watchBuild{}.serve(t, s)
 		w.waitForCount("lockstep_runs", 110)
 		w.check()
 		w.exec(`UPDATE orders SET status = '' WHERE id = 'old990'`)

@@ -43,7 +43,7 @@ func Prepare(ctx context.Context, db *sql.DB, locale *Locale) error {
 const oneAtATime = `SELECT pg_advisory_xact_lock(hashtext('lockstep table'));`
 
 // CreateTables creates the tables of an [Engine], unless the database has them: stored_files, row_history, deleted_rows,
-// deleted_row_files, csv_imports and four whose names begin with csv_import_. Call it at each start, before the migrations, because the
+// deleted_row_files, row_runs, csv_imports and four whose names begin with csv_import_. Call it at each start, before the migrations, because the
 // column of a file refers to stored_files. An application of "lockstep new" has migrations for them instead.
 //
 // If a table has a History and its scope has a Column, add that column to row_history and deleted_rows in a migration.
@@ -53,7 +53,7 @@ func CreateTables(ctx context.Context, db *sql.DB) error {
 		return err
 	}
 	if _, err := db.ExecContext(ctx, dialect.Choose("", oneAtATime)+tablesSQL); err != nil {
-		return fmt.Errorf("create the tables for files, imports and histories: %w", err)
+		return fmt.Errorf("create the tables for files, imports, histories and runs: %w", err)
 	}
 	return nil
 }

@@ -92,3 +92,12 @@ CREATE TABLE IF NOT EXISTS deleted_row_files (
 	PRIMARY KEY (deleted_id, file)
 );
 CREATE INDEX IF NOT EXISTS deleted_row_files_by_file ON deleted_row_files (file);
+
+-- A row has an entry while it meets the condition of RunWhile, so that it gets one run for that time.
+CREATE TABLE IF NOT EXISTS row_runs (
+	actor_type text NOT NULL,
+	row_id     text NOT NULL,
+	period     text NOT NULL,    -- random; the run has it too
+	has_left   boolean NOT NULL, -- the run's own step has made the row leave the condition
+	PRIMARY KEY (actor_type, row_id)
+);

@@ -20,7 +20,8 @@ const (
 	Restore = WriteKind(rows.Restore)
 )
 
-// Write is one write of one row, for the functions of [Table.OnWrite] and [NewUpdate]. Its rows have their lines, and all labels, also hidden ones.
+// Write is one write of one row, for the functions of [Table.OnWrite] and [NewUpdate]. Its rows have their lines. For OnWrite, they
+// have all labels, also hidden ones.
 type Write[T any, S ~string] struct {
 	Kind  WriteKind
 	Scope S

@@ -26,9 +26,8 @@ type ActionIntent struct {
 // ActionStep is a commit action as a step of a run.
 type ActionStep struct {
 	ID          string
-	Run         string // id
+	Period      string // of the run, if its row has started it
 	Compensates bool   // a function of OnFailure has called it
-	HasLeftRow  bool   // an earlier step of the run has made its row leave the condition
 }
 
 // CommitAttempt is a commit action while it runs, with the turn that has staged it.

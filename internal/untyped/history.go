@@ -14,6 +14,7 @@ import (
 type Entry struct {
 	Version  int             `json:"version"`            // of the workflow
 	Part     *Part           `json:"part,omitempty"`     // in the first entry after ContinueAsNew
+	Row      *RowStart       `json:"row,omitempty"`      // in the first entry, if the actor's row has started the run
 	Caller   json.RawMessage `json:"caller,omitempty"`   // that waits for the end of the run, in the first entry
 	Priority Priority        `json:"priority,omitempty"` // of the run, in the first entry
 	Build    string          `json:"build,omitempty"`

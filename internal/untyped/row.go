@@ -39,26 +39,26 @@ const (
 	RowMet     RowChange = "met"     // it has begun to meet the condition
 	RowLeft    RowChange = "left"    // it does not meet the condition any more
 	RowDeleted RowChange = "deleted" // it is gone, and may be restored
-	RowMissed  RowChange = "missed"  // it meets the condition, and its actor seems never to have had a run
 	rowWaits   RowChange = "waits"   // it has met the condition while the earlier run was unfinished
 )
 
 // RowNotice is the argument of OpRow.
 type RowNotice struct {
-	Change   RowChange     `json:"change"`
-	Workflow string        `json:"workflow,omitempty"` // a replay needs it, because the notice is the first message of a run
-	Run      string        `json:"run,omitempty"`      // the id of the actor's own run, if a step of that has written the row
-	Pause    time.Duration `json:"pause,omitempty"`    // before this notice of rowWaits
+	Change RowChange     `json:"change"`
+	Period string        `json:"period,omitempty"` // names the time for which the row meets the condition
+	Pause  time.Duration `json:"pause,omitempty"`  // before this notice of rowWaits
+}
+
+// RowStart is what a run keeps of the notice that has started it.
+type RowStart struct {
+	Workflow string `json:"workflow"`
+	Period   string `json:"period"`
 }
 
 // Call returns the message for an actor. The runtime accepts it without a rule, and also if the mailbox is full.
 func (n RowNotice) Call(to Address) Call {
 	doc, _ := json.Marshal(n) // strings and numbers can always be encoded
-	call := Call{Type: to.Type, ID: to.ID, Operation: OpRow, Arguments: doc, row: n.Change}
-	if n.Change == RowMissed {
-		call.Priority = 1 // there may be one for each row of the table
-	}
-	return call
+	return Call{Type: to.Type, ID: to.ID, Operation: OpRow, Arguments: doc, row: n.Change}
 }
 
 // RowChange returns the change of a call that RowNotice.Call has made, and otherwise "".
@@ -68,6 +68,14 @@ func (c Call) RowChange() RowChange { return c.row }
 func (d *Definition) BelongTo(table any, query *Definition) {
 	d.Row, query.RowActors = &Row{Table: table}, append(query.RowActors, d)
 	op := NewOperation(OpRow, reflect.TypeFor[RowNotice](), reflect.TypeFor[struct{}]())
+	decode := op.Decoder
+	op.Decoder = func(doc json.RawMessage) (any, error) {
+		in, err := decode(doc)
+		if err == nil && in.(RowNotice).Period != "" && d.Row.Workflow == "" { // as an unknown message does, it waits for another build
+			return nil, d.errorf("its row has started a workflow, but this build does not call table.RunWhile")
+		}
+		return in, err
+	}
 	op.Handler = func(state any, x *Execution, in any) (any, error) {
 		return struct{}{}, d.followRow(state, x, in.(RowNotice))
 	}
@@ -75,50 +83,44 @@ func (d *Definition) BelongTo(table any, query *Definition) {
 }
 
 func (d *Definition) followRow(state any, x *Execution, n RowNotice) error {
-	workflow := d.workflows[d.Row.Workflow]
-	switch {
-	case n.Change == RowDeleted:
-		return endWithRow(x)
-	case workflow == nil || n.Change != RowLeft && n.Workflow != d.Row.Workflow: // another build has sent it
-		return nil
-	case x.Run != nil && x.Run.TakeOwnWrite(n):
-		return nil
-	}
 	switch n.Change {
+	case RowDeleted:
+		cancelRun(x, "its row was deleted")
+		return removeReminders(x, func(operation string) bool { return operation != OpTimer }) // a compensation may need its timer
 	case RowLeft:
-		stopWaiting(x)
 		cancelRun(x, "its row does not meet the condition any more")
-		return nil
-	case RowMissed:
-		if latest, _, err := x.LatestRun(x.Context); err != nil || x.Run != nil || latest == n.Workflow {
-			return err
-		}
+		return stopWaiting(x)
 	case rowWaits: // a reminder that is in the mailbox cannot be withdrawn
-		if _, isWanted, err := x.FindReminder(OpRow, ""); err != nil || !isWanted {
+		if _, isWanted, err := x.FindReminder(OpRow, n.Period); err != nil || !isWanted {
 			return err
 		}
+	}
+	if err := stopWaiting(x); err != nil {
+		return err
 	}
 	if x.Run != nil {
 		cancelRun(x, "its row has met the condition again")
 		waitForRun(x, n)
-		return nil
+	} else {
+		d.workflows[d.Row.Workflow].StartForRow(x, state, n.Period)
 	}
-	stopWaiting(x)
-	workflow.StartForRow(x, state)
 	return nil
 }
 
 // waitForRun tries a start again later, because a cancelled run first ends its steps and its compensations. The reminder repeats, so it
 // stays stored until the start is made or not wanted any more.
 func waitForRun(x *Execution, n RowNotice) {
-	next := RowNotice{Change: rowWaits, Workflow: n.Workflow, Pause: min(max(2*n.Pause, 100*time.Millisecond), time.Minute)}
+	next := RowNotice{Change: rowWaits, Period: n.Period, Pause: min(max(2*n.Pause, 100*time.Millisecond), time.Minute)}
 	x.Reminders = append(x.Reminders, ReminderIntent{
-		Operation: OpRow, Arguments: next.Call(Address{}).Arguments, When: When{After: next.Pause}, Interval: time.Hour, CatchUp: Latest,
+		Operation: OpRow, Key: n.Period, Arguments: next.Call(Address{}).Arguments, When: When{After: next.Pause}, Interval: time.Hour, CatchUp: Latest,
 	})
 }
 
-func stopWaiting(x *Execution) {
-	x.Reminders = append(x.Reminders, ReminderIntent{Operation: OpRow, CatchUp: Latest, Cancel: true})
+func stopWaiting(x *Execution) error {
+	if x.Sequence == 1 { // most starts are the first message of their actor, and need no read
+		return nil
+	}
+	return removeReminders(x, func(operation string) bool { return operation == OpRow })
 }
 
 func cancelRun(x *Execution, reason string) {
@@ -127,15 +129,13 @@ func cancelRun(x *Execution, reason string) {
 	}
 }
 
-// endWithRow cancels the run and removes the reminders. The run removes its timers itself, and a compensation may need one.
-func endWithRow(x *Execution) error {
+func removeReminders(x *Execution, matches func(operation string) bool) error {
 	stored, err := x.ReadReminders(x.Context)
 	for _, r := range stored {
-		if r.Operation != OpTimer {
+		if matches(r.Operation) {
 			x.Reminders = append(x.Reminders, ReminderIntent{Operation: r.Operation, Key: r.Key, CatchUp: Latest, Cancel: true})
 		}
 	}
-	cancelRun(x, "its row was deleted")
 	return err
 }
 

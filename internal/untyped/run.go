@@ -34,7 +34,7 @@ type Workflow interface {
 	// HasFunction reports whether Handle or HandleVersion was called.
 	HasFunction() bool
 	// StartForRow begins a run in the turn of a RowNotice.
-	StartForRow(x *Execution, state any)
+	StartForRow(x *Execution, state any, period string)
 }
 
 // ActiveRun is a run in memory. It belongs to the activation of its actor. Package actors implements it.
@@ -45,8 +45,6 @@ type ActiveRun interface {
 	EndTurn() error
 	// Cancel cancels the run in the current turn.
 	Cancel(reason string)
-	// TakeOwnWrite reports whether a notice is about what the run's own steps have done to its row. Such a notice neither cancels nor restarts it.
-	TakeOwnWrite(n RowNotice) bool
 	// Stop ends the goroutines of a run that leaves the memory. A replay continues it.
 	Stop()
 	// ChangedSteps returns the paths of the steps that the replay has requested with other arguments than they began with. Each is the only
@@ -91,11 +89,10 @@ type Caller struct {
 
 // Part is a run after ContinueAsNew. It has a history of its own.
 type Part struct {
-	Run        string          `json:"run"` // id
-	Workflow   string          `json:"workflow"`
-	Input      json.RawMessage `json:"input"`
-	Number     int             `json:"number"`             // from 1
-	HasLeftRow bool            `json:"left_row,omitempty"` // see ActionStep
+	Run      string          `json:"run"` // id
+	Workflow string          `json:"workflow"`
+	Input    json.RawMessage `json:"input"`
+	Number   int             `json:"number"` // from 1
 }
 
 // Outcome is what the messages of the runtime carry: the end of a step.

@@ -183,10 +183,11 @@ func (f *fleet) checkLedger() {
 		"steps have taken effect twice": `(SELECT 1 FROM steps GROUP BY run, number HAVING count(*) > 1) twice`,
 		"invoices differ from their steps": `invoices i
 			WHERE reminders <> (SELECT count(*) FROM steps WHERE invoice = i.id AND number >= 0)`,
-		"invoices have had more runs than periods": `invoices i
-			WHERE (SELECT count(DISTINCT run) FROM steps WHERE invoice = i.id) > (SELECT count(*) FROM periods WHERE invoice = i.id)`,
 		"unpaid invoices have not had exactly one whole run in their last period": fmt.Sprintf(`invoices i
 			WHERE status = 'unpaid' AND 1 <> (SELECT count(*) FROM %s WHERE r.invoice = i.id AND r.period = i.period AND lowest = 0 AND steps = %d)`, runs, stepsPerRun),
+		"runs have made steps in two periods": `(SELECT 1 FROM steps WHERE number >= 0 GROUP BY run HAVING min(period) < max(period)) runs`,
+		"periods have had two runs":           `(SELECT 1 FROM steps WHERE number >= 0 GROUP BY invoice, period HAVING count(DISTINCT run) > 1) periods`,
+		"periods have outlived their row":     `row_runs WHERE row_id NOT IN (SELECT id FROM invoices WHERE status = 'unpaid')`,
 		"runs have neither completed nor compensated": fmt.Sprintf(
 			`(SELECT 1 FROM steps GROUP BY run HAVING min(number) >= 0 AND count(*) < %d) unfinished`, stepsPerRun),
 		"actors have outlived their team": `lockstep_instances WHERE actor_type = 'dunning' AND actor_id NOT IN (` + keptIDs + `)`,

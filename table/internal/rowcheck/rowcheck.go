@@ -9,12 +9,13 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
@@ -120,7 +121,7 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 			idle = append(idle, id)
 		default:
 			staysForNow = staysForNow || found[id] == rows.Gone
-			if (actor.Running || actor.Scheduled) && actor.Pending == 0 { // notices must not pile up behind a blocked run
+			if actor.Running || actor.Scheduled {
 				waiting = append(waiting, id)
 			}
 		}
@@ -135,15 +136,17 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 	return lastOf(ids), err
 }
 
-// isIdle reports whether an actor has nothing left to do. Destroying any other could skip a compensation, or lose an effect.
-func isIdle(actor store.Instance) bool { return !actor.Running && actor.Pending == 0 && !actor.Outbox }
+// isIdle reports whether an actor can be destroyed without skipping a compensation or losing an effect. Its messages have no row to act on.
+func isIdle(actor store.Instance) bool { return !actor.Running && !actor.Held && !actor.Outbox }
 
 func (e *Engine) cancel(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
-	return unlessBack(ctx, tx, a, id, rows.Restorable, func() error { return a.Notify(ctx, id, untyped.RowDeleted) })
+	return unlessBack(ctx, tx, a, id, rows.Restorable, func() error { return a.End(ctx, tx, id) })
 }
 
 func (e *Engine) destroy(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
-	return unlessBack(ctx, tx, a, id, rows.Gone, func() error { return e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}) })
+	return unlessBack(ctx, tx, a, id, rows.Gone, func() error {
+		return errors.Join(a.EndPeriod(ctx, tx, id), e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}))
+	})
 }
 
 var errIsBack = errors.New("the row is back")
@@ -167,37 +170,47 @@ func unlessBack(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string, a
 	return err
 }
 
-// checkRows gives those rows of a page a run that have never had one, and cancels the runs of those that do not meet the condition. It
-// returns the last id, or "" if no page follows.
+// checkRows begins and ends the periods of a page of rows. It returns the last id, or "" if no page follows.
 func (e *Engine) checkRows(ctx context.Context, a *rows.ActorType, at position) (last string, err error) {
 	if a.Condition == nil {
 		return "", nil
 	}
 	var ids []string
-	meets := map[string]bool{}
-	err = a.Table.EachAfter(ctx, e.db, at.After, pageSize, func(id string, row any) { ids, meets[id] = append(ids, id), a.Meets(row) })
+	meets := map[string]bool{} // lacks the rows for which the condition has panicked
+	err = a.Table.EachAfter(ctx, e.db, at.After, pageSize, func(id string, row any) {
+		ids = append(ids, id)
+		if isMet, err := askCondition(a, row); err == nil {
+			meets[id] = isMet
+		} else {
+			slog.ErrorContext(ctx, "the condition of RunWhile has panicked, so a row is skipped", "type", a.Name, "id", id, "error", err)
+		}
+	})
 	if err != nil {
 		return "", err
 	}
-	runs, err := e.host.Runtime().RunsOf(ctx, a.Name, ids)
+	periods, err := a.PeriodsOf(ctx, e.db, ids...)
 	if err != nil {
 		return "", err
 	}
 	differing := slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
-		return meets[id] && runs[id] != "" || !meets[id] && runs[id] != actors.RunUnfinished
+		isMet, isKnown := meets[id]
+		return !isKnown || isMet == periods[id].IsMet()
 	})
-	return lastOf(ids), e.inCommits(ctx, a, differing, notifyAsItIs)
+	return lastOf(ids), e.inCommits(ctx, a, differing, follow)
 }
 
-// notifyAsItIs sends the notice for a row as it is now. The actor ignores one that it does not need.
-func notifyAsItIs(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
-	switch row, err := a.Table.LockInAnyScope(ctx, tx, id); {
-	case err != nil || row == nil:
+func askCondition(a *rows.ActorType, row any) (isMet bool, err error) {
+	defer usererror.Catch(&err)
+	return a.Meets(row), nil
+}
+
+// follow looks at a row again, with its lock. The runs of a whole table must not delay those that users start.
+func follow(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
+	row, err := a.Table.LockInAnyScope(ctx, tx, id)
+	if err != nil || row == nil {
 		return err
-	case a.Meets(row):
-		return a.Notify(ctx, id, untyped.RowMissed)
 	}
-	return a.Notify(ctx, id, untyped.RowLeft)
+	return a.Follow(ctx, tx, id, a.Meets(row), actors.LowPriority())
 }
 
 // inCommits calls act for each id, in short transactions.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"log/slog"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -43,20 +44,30 @@ func (a *ActorType) Meets(row any) bool {
 	return a.Condition(row)
 }
 
-// Notify sends a notice to the actor of a row, with the transaction of ctx.
-func (a *ActorType) Notify(ctx context.Context, id string, change untyped.RowChange) error {
-	to, notice := actors.Address{Type: a.Name, ID: id}, untyped.RowNotice{Change: change, Workflow: a.Row.Workflow}
-	if action := untyped.AttemptIn(ctx); action != nil && action.Step != nil && action.Actor == to {
-		notice.Run = action.Step.Run
+func (a *ActorType) address(id string) actors.Address { return actors.Address{Type: a.Name, ID: id} }
+
+// notify sends a notice to the actor of a row, with the transaction of ctx.
+func (a *ActorType) notify(ctx context.Context, id string, notice untyped.RowNotice, options ...actors.CallOption) error {
+	if err := actors.CheckID(id); err != nil { // the key of an existing table
+		slog.ErrorContext(ctx, "a row has no actor, because its id is too long for one", "table", a.Table.def.Name, "type", a.Name, "error", err)
+		return nil
 	}
-	err := actors.CheckID(id)
-	if err == nil {
-		_, err = writeclient.Of(ctx).TellCall(ctx, notice.Call(to))
+	call := notice.Call(a.address(id))
+	for _, option := range options {
+		option(&call)
 	}
-	if err != nil {
+	if _, err := writeclient.Of(ctx).TellCall(ctx, call); err != nil {
 		return fmt.Errorf("notify the actor %s of a row of %s: %w", a.Name, a.Table.def.Name, err)
 	}
 	return nil
+}
+
+// End cancels the run and the reminders of an actor whose row is gone.
+func (a *ActorType) End(ctx context.Context, tx *sql.Tx, id string) error {
+	if err := a.EndPeriod(ctx, tx, id); err != nil {
+		return err
+	}
+	return a.notify(ctx, id, untyped.RowNotice{Change: untyped.RowDeleted})
 }
 
 // notifyActors runs after a row was stored. Of writes that hooks nest for one row, only the outermost counts.
@@ -68,6 +79,9 @@ func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
 	if w.kind == Insert && t.IsExisting() { // its key can have been that of a deleted row, even of another scope
 		for _, a := range t.actorTypes {
 			if _, err := writeclient.ForHook(ctx).DestroyCall(ctx, a.Name, w.id); err != nil {
+				return err
+			}
+			if err := a.EndPeriod(ctx, tx, w.id); err != nil {
 				return err
 			}
 		}
@@ -83,14 +97,7 @@ func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
 		if a.Condition == nil {
 			continue
 		}
-		var err error
-		switch before, now := w.kind == Update && a.Meets(w.before), a.Meets(after); {
-		case now && !before:
-			err = a.Notify(ctx, w.id, untyped.RowMet)
-		case before && !now:
-			err = a.Notify(ctx, w.id, untyped.RowLeft)
-		}
-		if err != nil {
+		if err := a.Follow(ctx, tx, w.id, a.Meets(after)); err != nil {
 			return err
 		}
 	}
@@ -98,10 +105,10 @@ func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
 }
 
 // notifyDeleted runs after rows were deleted.
-func (t *Table) notifyDeleted(ctx context.Context, ids []string) error {
+func (t *Table) notifyDeleted(ctx context.Context, tx *sql.Tx, ids []string) error {
 	for _, a := range t.actorTypes {
 		for _, id := range ids {
-			if err := a.Notify(ctx, id, untyped.RowDeleted); err != nil {
+			if err := a.End(ctx, tx, id); err != nil {
 				return err
 			}
 		}

@@ -100,7 +100,7 @@ func (d *deleter) delete(ctx context.Context, tx *sql.Tx, ids []string, hasHook 
 		if err != nil {
 			return err
 		}
-		err = d.notifyDeleted(ctx, ids)
+		err = d.notifyDeleted(ctx, tx, ids)
 		ids, d.result.Count = nil, d.result.Count+count
 		return err
 	}
