@@ -181,16 +181,25 @@ func (rt engine) TellCall(ctx context.Context, c actors.Call) (actors.MessageRef
 // TellManyCall implements actors.Client.
 func (rt engine) TellManyCall(ctx context.Context, calls []actors.Call) ([]actors.Told, error) {
 	if tx := untyped.TransactionIn(ctx); tx != nil {
-		told := make([]actors.Told, len(calls))
-		for n, c := range calls {
-			told[n].Message, told[n].Err = rt.TellTxCall(ctx, tx, c)
-		}
-		return told, nil
+		return rt.tellAllInTx(ctx, tx, calls)
 	}
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
 	return rt.tellAll(ctx, calls), nil
+}
+
+// tellAllInTx stores messages in a transaction. A conflict, such as a deadlock, fails the whole call: the database may have rolled the
+// transaction back, and would then commit each further message at once.
+func (rt engine) tellAllInTx(ctx context.Context, tx actors.Tx, calls []actors.Call) ([]actors.Told, error) {
+	told := make([]actors.Told, len(calls))
+	for n, c := range calls {
+		told[n].Message, told[n].Err = rt.TellTxCall(ctx, tx, c)
+		if errors.Is(told[n].Err, store.ErrTransient) {
+			return nil, told[n].Err
+		}
+	}
+	return told, nil
 }
 
 // tellAll stores messages. They are submitted together, so they need as few flushes as possible.
