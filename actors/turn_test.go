@@ -224,7 +224,7 @@ func TestDerivedContextsStayInTurnAndTransaction(t *testing.T) {
 	if untyped.InTurn(ctx) || untyped.InTransaction(ctx) {
 		t.Error("a plain context is marked")
 	}
-	derived, cancel := context.WithTimeout(context.WithoutCancel(untyped.WithTurn(untyped.WithTransaction(ctx))), time.Hour)
+	derived, cancel := context.WithTimeout(context.WithoutCancel(untyped.WithTurn(untyped.WithTransaction(ctx, anyTx{}))), time.Hour)
 	defer cancel()
 	if !untyped.InTurn(derived) || !untyped.InTransaction(derived) {
 		t.Error("a derived context has lost its marks")
@@ -258,3 +258,7 @@ func TestInsecureAllowAllAllowsEveryRequest(t *testing.T) {
 		t.Error("InsecureAllowAll refuses something")
 	}
 }
+
+type anyTx struct{}
+
+func (anyTx) Dialect() string { return "any" }

@@ -16,8 +16,8 @@ import (
 // becomes a dead letter. The actor's next message and other actors still run.
 func TestG12_FailedCommitActionsAreFailedAttempts(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, db := defineSales(), openSales(t)
-		rt := start(t, db, s.config(t))
+		s, db := defineSales(t), openSales(t)
+		rt := start(t, db, config(s))
 		failing := 2
 		s.do = func(_ context.Context, _ appTx, c actors.Committing[string]) error {
 			if c.In == "bad" && c.Attempt <= failing {
@@ -75,8 +75,8 @@ func TestD23_PanicInACommitActionIsOneFailedAttempt(t *testing.T) {
 	for way, do := range ways {
 		t.Run(way, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
-				s, db := defineSales(), openSales(t)
-				cfg := s.config(t)
+				s, db := defineSales(t), openSales(t)
+				cfg := config(s)
 				cfg.Workers, cfg.Attempts, cfg.AskTimeout = 1, 1, time.Minute
 				rt := start(t, db, cfg)
 				s.do = func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
@@ -103,8 +103,8 @@ func TestD23_PanicInACommitActionIsOneFailedAttempt(t *testing.T) {
 // G11: a commit action delays other actors no longer than its time limit, even if it ignores its context.
 func TestG11_CommitActionsHaveALimit(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, db := defineSales(), openSales(t)
-		cfg := s.config(t)
+		s, db := defineSales(t), openSales(t)
+		cfg := config(s)
 		cfg.Attempts, cfg.AskTimeout = 1, time.Minute
 		rt := start(t, db, cfg)
 		let := make(chan struct{})
@@ -142,8 +142,8 @@ func TestG11_CommitActionsHaveALimit(t *testing.T) {
 // G15: a commit action may refuse the message: that is final, and nothing of the turn is kept.
 func TestG15_CommitActionsReject(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, db := defineSales(), openSales(t)
-		rt := start(t, db, s.config(t))
+		s, db := defineSales(t), openSales(t)
+		rt := start(t, db, config(s))
 		s.do = func(_ context.Context, _ appTx, c actors.Committing[string]) error {
 			if c.In == "too much" {
 				return fmt.Errorf("wrapped: %w", actors.Reject("credit", "the account has no credit left"))

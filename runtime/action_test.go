@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
@@ -21,12 +23,13 @@ import (
 // that row.
 type sales struct {
 	*pads
-	enter, check *actors.CommitActionType[pad, string]
+	enter, check *actors.CommitActionType[pad, string, actors.None]
 	ran          record
 	do           func(ctx context.Context, tx appTx, c actors.Committing[string]) error // instead of checking, if not nil
 }
 
-func defineSales() *sales {
+func defineSales(t *testing.T) *sales {
+	t.Helper()
 	s := &sales{}
 	s.pads = definePads(func(t *actors.Turn[pad], p *pad, line string) error {
 		s.enter.Stage(t, line)
@@ -36,35 +39,25 @@ func defineSales() *sales {
 		}
 		return nil
 	})
-	s.enter = actors.CommitAction[string](s.Type, "enter")
-	s.check = actors.CommitAction[string](s.Type, "check")
+	s.enter = action(t, s.Type, "enter", func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
+		s.ran.add(fmt.Sprintf("enter %s %s/%s %d.%d", c.In, c.Type, c.ActorID, c.Sequence, c.Attempt))
+		if c.MessageID == "" || c.Generation == 0 {
+			return fmt.Errorf("the message id or the generation is missing: %+v", c)
+		}
+		return tx.Exec(ctx, "INSERT INTO sales (line, message) VALUES (?, ?)", c.In, c.MessageID)
+	})
+	s.check = action(t, s.Type, "check", func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
+		s.ran.add("check " + c.In)
+		if s.do != nil {
+			return s.do(ctx, tx, c)
+		}
+		lines, err := tx.Texts(ctx, "SELECT line FROM sales WHERE message = ?", c.MessageID)
+		if err != nil || len(lines) != 1 {
+			return fmt.Errorf("%d rows of the action before, %w", len(lines), err)
+		}
+		return nil
+	})
 	return s
-}
-
-func (s *sales) config(t *testing.T) runtime.Config {
-	t.Helper()
-	cfg := config(s)
-	cfg.Actions = []actors.CommitExecutor{
-		action(t, s.enter, func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
-			s.ran.add(fmt.Sprintf("enter %s %s/%s %d.%d", c.In, c.Type, c.ActorID, c.Sequence, c.Attempt))
-			if c.MessageID == "" || c.Generation == 0 {
-				return fmt.Errorf("the message id or the generation is missing: %+v", c)
-			}
-			return tx.Exec(ctx, "INSERT INTO sales (line, message) VALUES (?, ?)", c.In, c.MessageID)
-		}),
-		action(t, s.check, func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
-			s.ran.add("check " + c.In)
-			if s.do != nil {
-				return s.do(ctx, tx, c)
-			}
-			lines, err := tx.Texts(ctx, "SELECT line FROM sales WHERE message = ?", c.MessageID)
-			if err != nil || len(lines) != 1 {
-				return fmt.Errorf("%d rows of the action before, %w", len(lines), err)
-			}
-			return nil
-		}),
-	}
-	return cfg
 }
 
 // openSales opens a fresh database with the application's table.
@@ -107,8 +100,8 @@ func expectSales(t *testing.T, db store.Store, want ...string) {
 // staged.
 func TestG12_CommitActionsCommitWithTheirTurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, db := defineSales(), openSales(t)
-		rt := start(t, db, s.config(t))
+		s, db := defineSales(t), openSales(t)
+		rt := start(t, db, config(s))
 		s.ask(t, rt.Runtime, "a", "one")
 		s.ask(t, rt.Runtime, "a", "two")
 		s.ask(t, rt.Runtime, "b", "three")
@@ -121,8 +114,8 @@ func TestG12_CommitActionsCommitWithTheirTurn(t *testing.T) {
 // G14: the commit actions of a failed turn do not run. The next attempt stages them again.
 func TestG14_FailureDiscardsStagedCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, db := defineSales(), openSales(t)
-		rt := start(t, db, s.config(t))
+		s, db := defineSales(t), openSales(t)
+		rt := start(t, db, config(s))
 		s.ask(t, rt.Runtime, "a", "fail once")
 		expectSales(t, db, "fail once")
 		s.ran.expect(t, "actions", "enter fail once pad/a 1.2", "check fail once")
@@ -132,7 +125,7 @@ func TestG14_FailureDiscardsStagedCommitActions(t *testing.T) {
 // G11: a turn with commit actions is flushed alone, however much else is waiting.
 func TestG11_CommitActionsAreFlushedAlone(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, inner := defineSales(), openSales(t)
+		s, inner := defineSales(t), openSales(t)
 		other := actors.Define("other", func() pad { return pad{} })
 		otherWrite := actors.Message[string, int](other, "write")
 		var together chan struct{} // ends the turns of a round
@@ -142,7 +135,7 @@ func TestG11_CommitActionsAreFlushedAlone(t *testing.T) {
 			return len(p.Lines), nil
 		})
 		db := &faultyStore{Store: inner}
-		cfg := s.config(t)
+		cfg := config(s)
 		cfg.Types = append(cfg.Types, other)
 		rt := start(t, db, cfg)
 		alone, mixed := 0, 0
@@ -196,18 +189,18 @@ func TestG11_CommitActionsAreFlushedAlone(t *testing.T) {
 	})
 }
 
-// D37, G19: inside a commit action, every call except TellTx is refused at once, so none can deadlock. A message that TellTx
-// stores commits or rolls back with the turn, is not checked by a policy, and runs without Announce.
-func TestD37_CommitActionMayCallOnlyTellTx(t *testing.T) {
+// D37, G19: inside a commit action, a call that waits is refused at once, so none can deadlock. A message commits or rolls back
+// with the turn, is not checked by a policy, and runs without Announce.
+func TestD37_CommitActionSendsButDoesNotWait(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		s, db := defineSales(), openSales(t)
+		s, db := defineSales(t), openSales(t)
 		recipient := actors.Define("recipient", func() pad { return pad{} })
 		note := actors.Message[string, actors.None](recipient, "note")
 		note.Handle(func(p *pad, _ *actors.Turn[pad], line string) (actors.None, error) {
 			p.Lines = append(p.Lines, line)
 			return actors.None{}, nil
 		})
-		cfg := rarePolling(s.config(t))
+		cfg := rarePolling(config(s))
 		cfg.PollIdle = time.Hour
 		cfg.Types = append(cfg.Types, recipient)
 		cfg.Policy.Message = func(_ context.Context, r actors.Request) error {
@@ -220,13 +213,11 @@ func TestD37_CommitActionMayCallOnlyTellTx(t *testing.T) {
 		pass(time.Minute)
 		s.do = func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
 			_, askErr := s.write.Ask(ctx, rt, s.Ref("b"), "x")
-			_, tellErr := s.write.Tell(ctx, rt, s.Ref("b"), "x")
 			_, snapshotErr := s.Ref("b").Snapshot(ctx, rt)
 			_, own := s.Ref("a").Snapshot(ctx, rt)
-			_, destroyErr := s.Ref("a").Destroy(ctx, rt)
 			_, waitErr := s.write.Wait(ctx, rt, actors.MessageRef{Type: "pad", ActorID: "a", Operation: "write", ID: c.MessageID})
 			refused := map[string]error{
-				"Ask": askErr, "Tell": tellErr, "Snapshot": snapshotErr, "Snapshot of itself": own, "Destroy": destroyErr, "Wait": waitErr,
+				"Ask": askErr, "Snapshot": snapshotErr, "Snapshot of itself": own, "Wait": waitErr,
 			}
 			if writer, ok := db.(*sqlite.Store); ok {
 				refused["Write"] = writer.Write(ctx, func(context.Context, *sql.Tx) error { return nil })
@@ -235,6 +226,9 @@ func TestD37_CommitActionMayCallOnlyTellTx(t *testing.T) {
 				expectIs(t, what, err, actors.ErrInsideTransaction)
 			}
 			if _, err := note.TellTx(ctx, rt, tx.Tx(), recipient.Ref("h"), c.In); err != nil {
+				return err
+			}
+			if _, err := note.Tell(ctx, c.Client, recipient.Ref("h"), c.In+" too"); err != nil {
 				return err
 			}
 			if c.In == "lost" {
@@ -250,7 +244,7 @@ func TestD37_CommitActionMayCallOnlyTellTx(t *testing.T) {
 		if took := time.Since(begun); took > time.Second {
 			t.Errorf("it took %v", took)
 		}
-		if got, err := rt.Committed(t.Context(), actors.Address{Type: "recipient", ID: "h"}); err != nil || string(got.State) != `{"lines":["kept"]}` {
+		if got, err := rt.Committed(t.Context(), actors.Address{Type: "recipient", ID: "h"}); err != nil || string(got.State) != `{"lines":["kept","kept too"]}` {
 			t.Errorf("the recipient has %s, %v", got.State, err)
 		}
 		expectSales(t, db, "kept")
@@ -263,9 +257,9 @@ func TestD27_UnclearCommitAppliesItsActionOnce(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		t.Run(fmt.Sprint("committed=", committed), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
-				s, inner := defineSales(), openSales(t)
+				s, inner := defineSales(t), openSales(t)
 				db := &faultyStore{Store: inner}
-				cfg := s.config(t)
+				cfg := config(s)
 				cfg.AskTimeout = time.Minute
 				rt := start(t, db, cfg)
 				cut := onceFor(commits, errUnclear)
@@ -292,11 +286,11 @@ func TestG8_StaleOwnersActionsAreRolledBack(t *testing.T) {
 }
 
 func testG8Actions(t *testing.T) {
-	s := defineSales()
+	s := defineSales(t)
 	stores := openShared(t, 2)
 	one, two := &faultyStore{Store: stores[0]}, stores[1]
 	createSalesTable(t, two)
-	cfg := s.config(t)
+	cfg := config(s)
 	cfg.Lease, cfg.Renew, cfg.AskTimeout = 30*time.Second, 10*time.Second, time.Minute
 	a := start(t, one, cfg)
 	let := make(chan struct{})
@@ -328,7 +322,8 @@ func TestG13_QueriesStageNoCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var kept *actors.Turn[pad]
 		p := definePads(func(t *actors.Turn[pad], _ *pad, _ string) error { kept = t; return nil })
-		enter := actors.CommitAction[string](p.Type, "enter")
+		ran := false
+		enter := action(t, p.Type, "enter", func(context.Context, appTx, actors.Committing[string]) error { ran = true; return nil })
 		stage := actors.Query(p.Type, "stage", func(pad) int { enter.Stage(kept, "smuggled"); return 1 })
 		actors.Observable(p.Type, "staging", func(q pad) int {
 			if kept != nil && q.has("observed") {
@@ -337,9 +332,7 @@ func TestG13_QueriesStageNoCommitActions(t *testing.T) {
 			return 1
 		})
 		db := openSales(t)
-		ran := false
 		cfg := config(p)
-		cfg.Actions = []actors.CommitExecutor{action(t, enter, func(context.Context, appTx, actors.Committing[string]) error { ran = true; return nil })}
 		rt := start(t, db, cfg)
 		p.ask(t, rt.Runtime, "a", "one")
 		if _, err := stage.Ask(t.Context(), rt, p.Ref("a")); err != nil {
@@ -356,15 +349,14 @@ func TestG13_QueriesStageNoCommitActions(t *testing.T) {
 // Invalid arguments of a commit action fail the turn, as those of an effect do.
 func TestG12_CommitActionArgumentsAreBounded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var enter *actors.CommitActionType[pad, any]
+		var enter *actors.CommitActionType[pad, any, actors.None]
 		p := definePads(func(t *actors.Turn[pad], _ *pad, line string) error {
 			enter.Stage(t, map[string]any{"large": strings.Repeat("x", 101), "endless": math.Inf(1), "fine": 1}[line])
 			return nil
 		})
-		enter = actors.CommitAction[any](p.Type, "enter")
+		enter = action(t, p.Type, "enter", func(context.Context, appTx, actors.Committing[any]) error { return nil })
 		cfg := config(p)
 		cfg.PayloadBytes = 100
-		cfg.Actions = []actors.CommitExecutor{action(t, enter, func(context.Context, appTx, actors.Committing[any]) error { return nil })}
 		rt := start(t, openSales(t), cfg)
 		for line, kind := range map[string]string{"large": "TooLarge", "endless": "InvalidDocument"} {
 			_, err := p.write.Ask(t.Context(), rt, p.Ref("a"), line)
@@ -380,39 +372,36 @@ func TestG12_CommitActionArgumentsAreBounded(t *testing.T) {
 // Open reports each misconfigured commit action by name.
 func TestOpenChecksCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		db := openSales(t)
-		s := defineSales()
-		nothing := func(context.Context, appTx, actors.Committing[string]) error { return nil }
-		stranger := actors.Define("stranger", func() pad { return pad{} })
-		alike := actors.CommitAction[string](stranger, "enter")
-		odd := actors.CommitAction[string](stranger, "odd")
-		twice := actors.Define("twice", func() pad { return pad{} })
-		_, twins := actors.CommitAction[string](twice, "twin"), actors.CommitAction[string](twice, "twin")
-		badly := actors.Define("badly", func() pad { return pad{} })
-		_ = actors.CommitAction[string](badly, "not a name")
+		db, s := openSales(t), defineSales(t)
+		define := func(name string, actions ...string) *actors.Type[pad] {
+			typ := actors.Define(name, func() pad { return pad{} })
+			for _, name := range actions {
+				action(t, typ, name, func(context.Context, appTx, actors.Committing[string]) error { return nil })
+			}
+			return typ
+		}
+		empty, pooled, native := define("empty"), define("pooled"), define("native")
+		actors.CommitAction[pad, *sql.Tx, string, int](empty, "nothing", nil)
+		actors.CommitAction(pooled, "in_pool", func(context.Context, *sql.DB, actors.Committing[string]) (int, error) { return 0, nil })
+		actors.CommitAction(native, "in_pgx", func(context.Context, pgx.Tx, actors.Committing[string]) (int, error) { return 0, nil })
+		lacksPgx := `commit action "in_pgx": its function takes a pgx.Tx, which ` + db.Dialect() + " does not provide"
+		if databaseOf(t) == inPostgres {
+			lacksPgx = ""
+		}
 		for _, c := range []struct {
 			name    string
-			change  func(*runtime.Config)
+			typ     actors.AnyType
 			culprit string
 		}{
-			{"nothing wrong", func(*runtime.Config) {}, ""},
-			{"no executor", func(c *runtime.Config) { c.Actions = c.Actions[1:] }, `commit action "enter" of pad has no executor`},
-			{"two", func(c *runtime.Config) { c.Actions = append(c.Actions, c.Actions[0]) }, `commit action "enter" has two executors`},
-			{"another database", func(c *runtime.Config) {
-				c.Actions[0] = s.enter.By("abacus", func(context.Context, actors.Tx, actors.Committing[string]) error { return nil })
-			}, `commit action "enter" is performed for a database of kind "abacus", but the store is one of kind "` + databaseOf(t).name + `"`},
-			{"another type", func(c *runtime.Config) { c.Actions[0] = action(t, alike, nothing) }, `commit action "enter" is performed for another actor type`},
-			{"nothing at all", func(c *runtime.Config) { c.Actions[0] = action[pad, string](t, s.enter, nil) }, `commit action "enter" is performed by a nil function`},
-			{"no type", func(c *runtime.Config) { c.Actions = append(c.Actions, action(t, odd, nothing)) }, `commit action "odd" has an executor, but no actor type defines it`},
-			{"one name for two", func(c *runtime.Config) { c.Types = append(c.Types, stranger) }, `two commit actions are named "enter", of pad and of stranger`},
-			{"twins", func(c *runtime.Config) {
-				c.Types, c.Actions = append(c.Types, twice), append(c.Actions, action(t, twins, nothing))
-			}, `twice: two commit actions are named "twin"`},
-			{"no name", func(c *runtime.Config) { c.Types = append(c.Types, badly) }, `"not a name"`},
+			{"nothing wrong", define("fine", "fine"), ""},
+			{"no function", empty, `commit action "nothing" has a nil function`},
+			{"no transaction", pooled, `commit action "in_pool": its function takes a *sql.DB`},
+			{"PostgreSQL's transaction", native, lacksPgx},
+			{"one name for two", define("stranger", "enter"), `two commit actions are named "enter", of pad and of stranger`},
+			{"twins", define("twice", "twin", "twin"), `twice: two commit actions are named "twin"`},
+			{"no name", define("badly", "not a name"), `"not a name"`},
 		} {
-			cfg := s.config(t)
-			c.change(&cfg)
-			rt, err := runtime.Open(t.Context(), db, cfg)
+			rt, err := runtime.Open(t.Context(), db, config(s, c.typ))
 			switch {
 			case c.culprit == "" && err != nil:
 				t.Errorf("%s: %v", c.name, err)

@@ -44,7 +44,7 @@ func TestG19_CallsFromATurnAreRefused(t *testing.T) {
 	})
 }
 
-// G19, D37: inside a transaction that the store handed out every call except TellTx is refused, at once.
+// G19, D37: inside a transaction that the store handed out a call that waits is refused at once. A message commits with the transaction.
 func TestG19_CallsInsideATransactionAreRefused(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -55,12 +55,11 @@ func TestG19_CallsInsideATransactionAreRefused(t *testing.T) {
 		err := inTransaction(t, db, func(ctx context.Context, tx actors.Tx) (err error) {
 			if databaseOf(t).ownsTransactions {
 				_, askErr := p.write.Ask(ctx, rt, p.Ref("a"), "x")
-				_, tellErr := p.write.Tell(ctx, rt, p.Ref("a"), "x")
 				_, snapshotErr := p.Ref("a").Snapshot(ctx, rt)
-				_, destroyErr := p.Ref("a").Destroy(ctx, rt)
-				for what, err := range map[string]error{"Ask": askErr, "Tell": tellErr, "Snapshot": snapshotErr, "Destroy": destroyErr} {
-					expectIs(t, what, err, actors.ErrInsideTransaction)
-				}
+				expectIs(t, "Ask", askErr, actors.ErrInsideTransaction)
+				expectIs(t, "Snapshot", snapshotErr, actors.ErrInsideTransaction)
+				_, err = p.write.Tell(ctx, rt, p.Ref("a"), "2") // needs no Announce
+				return err
 			}
 			stored, err = p.write.TellTx(ctx, rt, tx, p.Ref("a"), "2")
 			return err
@@ -68,7 +67,9 @@ func TestG19_CallsInsideATransactionAreRefused(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rt.Announce(stored)
+		if !databaseOf(t).ownsTransactions {
+			rt.Announce(stored)
+		}
 		settle()
 		p.expect(t, rt.Runtime, "a", "1", "2")
 		rolledBack := errors.New("changed my mind")

@@ -43,7 +43,7 @@ const (
 	RunCompensationFailed EventName = "run.compensation_failed" // a function of OnFailure returned an error
 	RunAbandoned          EventName = "run.abandoned"           // Admin.CancelRun has ended it, and it had no function of OnFailure
 
-	MessageEnqueued  EventName = "message.enqueued"  // Outcome "transaction": stored by TellTx, whose transaction may still be rolled back
+	MessageEnqueued  EventName = "message.enqueued"  // Outcome "transaction": stored in a transaction that may still be rolled back
 	MessageDuplicate EventName = "message.duplicate" // its idempotency key was used before
 	MessageRefused   EventName = "message.refused"   // Outcome "full", "conflict", "refused", or "failed" if the flush failed
 	MessageDropped   EventName = "message.dropped"   // rejected, and no caller receives that; Outcome is the code of the rejection

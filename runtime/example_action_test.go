@@ -32,19 +32,19 @@ func (c *Till) Sell(t *actors.Turn[Till], in Sale) (int, error) {
 var (
 	Tills = actors.Define("till", func() Till { return Till{} })
 	Sell  = actors.Message[Sale, int](Tills, "sell")
-	Enter = actors.CommitAction[Sale](Tills, "enter_sale")
+	Enter = actors.CommitAction(Tills, "enter_sale", enter)
 )
 
 func init() { Sell.Handle((*Till).Sell) }
 
 // enter writes a sale into the application's own table, inside the transaction that commits the till's turn.
-func enter(ctx context.Context, tx *sql.Tx, c actors.Committing[Sale]) error {
+func enter(ctx context.Context, tx *sql.Tx, c actors.Committing[Sale]) (actors.None, error) {
 	_, err := tx.ExecContext(ctx, "INSERT INTO books (till, number, what, cents) VALUES (?, ?, ?, ?)", c.ActorID, c.Sequence, c.In.What, c.In.Cents)
-	return err
+	return actors.None{}, err
 }
 
 // The application's rows and the actor's state are written together, or not at all.
-func ExampleConfig_commitAction() {
+func Example_commitAction() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, ":memory:")
 	if err != nil {
@@ -60,7 +60,6 @@ func ExampleConfig_commitAction() {
 	}
 	rt, err := runtime.Open(ctx, db, runtime.Config{
 		Types:    []actors.AnyType{Tills},
-		Actions:  []actors.CommitExecutor{sqlite.Action(Enter, enter)},
 		Attempts: 1,
 		Policy:   actors.InsecureAllowAll(),
 	})

@@ -25,28 +25,23 @@ type appTx interface {
 	Tx() actors.Tx
 }
 
-// action returns the executor of a commit action on a test's database.
-func action[S, In any](t *testing.T, a *actors.CommitActionType[S, In], do func(ctx context.Context, tx appTx, c actors.Committing[In]) error) actors.CommitExecutor {
+// action adds a commit action without a result to a type. Its function takes a pgx.Tx if the test runs on PostgreSQL.
+func action[S, In any](t *testing.T, typ *actors.Type[S], name string,
+	do func(ctx context.Context, tx appTx, c actors.Committing[In]) error,
+) *actors.CommitActionType[S, In, actors.None] {
 	t.Helper()
-	inSQL := func(as func(*sql.Tx) actors.Tx) func(context.Context, *sql.Tx, actors.Committing[In]) error {
-		if do == nil {
-			return nil
-		}
-		return func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error {
-			return do(ctx, sqlAppTx{tx, as}, c)
-		}
-	}
+	as := sqlite.Tx
 	switch databaseOf(t) {
-	case inMySQL:
-		return mysql.Action(a, inSQL(mysql.Tx))
 	case inPostgres:
-		if do == nil {
-			return postgres.Action[S, In](a, nil)
-		}
-		return postgres.Action(a, func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) error { return do(ctx, pgxAppTx{tx}, c) })
-	default:
-		return sqlite.Action(a, inSQL(sqlite.Tx))
+		return actors.CommitAction(typ, name, func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) (actors.None, error) {
+			return actors.None{}, do(ctx, pgxAppTx{tx}, c)
+		})
+	case inMySQL:
+		as = mysql.Tx
 	}
+	return actors.CommitAction(typ, name, func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) (actors.None, error) {
+		return actors.None{}, do(ctx, sqlAppTx{tx, as}, c)
+	})
 }
 
 type sqlAppTx struct {

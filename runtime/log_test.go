@@ -83,7 +83,7 @@ func TestFailedAttemptsAreLoggedWithTextAndStack(t *testing.T) {
 			inTime(t, func(t *testing.T) {
 				vaults := actors.Define("vault", func() vault { return vault{} })
 				put := actors.Message[deposit, actors.None](vaults, "put")
-				ledger := actors.CommitAction[deposit](vaults, "ledger")
+				ledger := action(t, vaults, "ledger", func(_ context.Context, _ appTx, a actors.Committing[deposit]) error { return failHere(a.In.How) })
 				courier := actors.Effect[deposit, string](vaults, "courier")
 				courier.MaxAttempts(2)
 				put.Handle(func(v *vault, t *actors.Turn[vault], in deposit) (actors.None, error) {
@@ -107,9 +107,6 @@ func TestFailedAttemptsAreLoggedWithTextAndStack(t *testing.T) {
 				})
 				cfg := config(vaults)
 				cfg.Attempts = 2
-				cfg.Actions = []actors.CommitExecutor{action(t, ledger, func(_ context.Context, _ appTx, a actors.Committing[deposit]) error {
-					return failHere(a.In.How)
-				})}
 				cfg.Effects = []actors.Executor{courier.By(func(_ context.Context, e actors.EffectCall[deposit]) (string, error) {
 					return "", failHere(e.In.How)
 				})}

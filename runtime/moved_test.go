@@ -155,6 +155,10 @@ func (m *moved) Claims(ctx context.Context, owner string) ([]store.Fence, error)
 
 func (m *moved) Flush(ctx context.Context, f *store.Flush) error { return m.at().Flush(ctx, f) }
 
+func (m *moved) DestroyTx(ctx context.Context, tx actors.Tx, k store.Key) (store.Destroyed, error) {
+	return m.at().DestroyTx(ctx, tx, k)
+}
+
 func (m *moved) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
 	return m.at().EnqueueTx(ctx, tx, e)
 }

@@ -102,7 +102,13 @@ func TestF12_CommitActionOfARunRejectsNoDecisionOrResult(t *testing.T) {
 	bubble(func(t *testing.T) {
 		typ := actors.Define("game", func() purchase { return purchase{} })
 		play, roll := actors.Workflow[actors.None, int](typ, "play"), actors.Effect[actors.None, int](typ, "roll")
-		approve, score := actors.Bare(typ, "approve"), actors.CommitAction[int](typ, "score")
+		approve, tries := actors.Bare(typ, "approve"), map[int]int{}
+		score := action(t, typ, "score", func(_ context.Context, _ appTx, c actors.Committing[int]) error {
+			if tries[c.In]++; tries[c.In] == 1 {
+				return actors.Reject("closed", "The table is closed.")
+			}
+			return nil
+		})
 		approve.Handle(func(s *purchase, _ *actors.Turn[purchase]) error {
 			s.Approved = true
 			return nil
@@ -116,16 +122,9 @@ func TestF12_CommitActionOfARunRejectsNoDecisionOrResult(t *testing.T) {
 			score.Stage(run.Turn, n)
 			return n, err
 		})
-		tries := map[int]int{}
 		cfg := patient(typ)
 		cfg.Attempts = 1
 		cfg.Effects = []actors.Executor{roll.By(func(context.Context, actors.EffectCall[actors.None]) (int, error) { return 6, nil })}
-		cfg.Actions = []actors.CommitExecutor{score.By("sqlite", func(_ context.Context, _ actors.Tx, c actors.Committing[int]) error {
-			if tries[c.In]++; tries[c.In] == 1 {
-				return actors.Reject("closed", "The table is closed.")
-			}
-			return nil
-		})}
 		p := start(t, openStore(t), cfg)
 		if _, err := play.Ask(t.Context(), p.Runtime, typ.Ref("a"), actors.None{}); err != nil {
 			t.Fatal(err)

@@ -268,7 +268,13 @@ func TestF16_ResultsKeepTheirOwnTurnsIfTheActorHasCommitActions(t *testing.T) {
 			const steps = 12
 			typ := actors.Define("survey", func() seats { return seats{} })
 			fetch, ask := actors.Effect[int, int](typ, "fetch"), actors.Message[int, int](typ, "ask")
-			collect, save := actors.Workflow[int, []int](typ, "collect"), actors.CommitAction[int](typ, "save")
+			collect := actors.Workflow[int, []int](typ, "collect")
+			var saved atomic.Int64
+			save := action(t, typ, "save", func(context.Context, appTx, actors.Committing[int]) error {
+				time.Sleep(databaseOf(t).writeLimit / 3)
+				saved.Add(1)
+				return nil
+			})
 			ask.Handle(func(_ *seats, _ *actors.Turn[seats], n int) (int, error) { return n, nil })
 			collect.Handle(func(_ *seats, run *actors.Run[seats], steps int) ([]int, error) {
 				numbers := make([]int, steps)
@@ -283,14 +289,8 @@ func TestF16_ResultsKeepTheirOwnTurnsIfTheActorHasCommitActions(t *testing.T) {
 					return fetch.Call(run, n)
 				})
 			})
-			var saved atomic.Int64
 			cfg := patient(typ)
 			cfg.Effects = []actors.Executor{fetch.By(func(_ context.Context, call actors.EffectCall[int]) (int, error) { return call.In, nil })}
-			cfg.Actions = []actors.CommitExecutor{action(t, save, func(context.Context, appTx, actors.Committing[int]) error {
-				time.Sleep(databaseOf(t).writeLimit / 3)
-				saved.Add(1)
-				return nil
-			})}
 			p := start(t, slowFlushes{openStore(t), time.Millisecond}, cfg)
 			if _, err := collect.Ask(t.Context(), p.Runtime, typ.Ref("a"), steps); err != nil {
 				t.Fatal(err)

@@ -125,7 +125,7 @@ func TestTurnContextCarriesItsSpan(t *testing.T) {
 
 // The span of a commit action is a child of its turn's span, also in a failed attempt. Each action emits an event.
 func TestCommitActionSpansBelongToTheirTurn(t *testing.T) {
-	s, db := defineSales(), openSales(t)
+	s, db := defineSales(t), openSales(t)
 	failed := false
 	s.do = func(context.Context, appTx, actors.Committing[string]) error {
 		if !failed {
@@ -134,7 +134,7 @@ func TestCommitActionSpansBelongToTheirTurn(t *testing.T) {
 		}
 		return nil
 	}
-	cfg, spans := traced(s.config(t))
+	cfg, spans := traced(config(s))
 	w := &eventRecorder{}
 	cfg.Events, cfg.Backoff = w.receive, func(int) time.Duration { return time.Millisecond }
 	rt := start(t, db, cfg)

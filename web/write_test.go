@@ -173,7 +173,7 @@ func (m memoTest) failures(t *testing.T) {
 		{"fails", 500, `"code":"failed"`, "call the printer"},
 		{"panics", 500, `"code":"failed"`, "write_test.go"},
 		{"commits", 500, `"code":"failed"`, "call neither Commit nor Rollback"},
-		{"asks", 500, `"code":"failed"`, "use TellTx"},
+		{"asks", 500, `"code":"failed"`, "use Tell, which commits"},
 		{"large", 500, `"code":"failed"`, "Config.ResultBytes is 1048576"},
 	} {
 		wantMemoAnswer(t, h, memoRequest("/", "k", c.body), c.status, c.text)
@@ -188,7 +188,7 @@ func (m memoTest) failures(t *testing.T) {
 
 func (m memoTest) messages(t *testing.T) {
 	h := web.Write(m.one.live(t), addMemo, func(r *http.Request, tx *sql.Tx, in memoInput) (int, error) {
-		if _, err := fixture.Add.TellTx(r.Context(), m.one, web.TxOf(r), fixture.Carts.Ref("b"), fixture.AddItem{SKU: "mug", Qty: 1}); err != nil {
+		if _, err := fixture.Add.Tell(r.Context(), m.one, fixture.Carts.Ref("b"), fixture.AddItem{SKU: "mug", Qty: 1}); err != nil {
 			return 0, err
 		}
 		if in.Body == "rejects" {
@@ -303,8 +303,8 @@ func TestS1_MessagesOfAWriteRunWithoutAPoll(t *testing.T) {
 		p.runUntilCleanup(t)
 		time.Sleep(time.Second)
 		h := web.Write(p.live(t), addMemo, func(r *http.Request, _ *sql.Tx, _ memoInput) (actors.MessageRef, error) {
-			defer synctest.Wait() // a poll that TellTx starts finds nothing
-			return fixture.Add.TellTx(r.Context(), p, web.TxOf(r), fixture.Carts.Ref("a"), fixture.AddItem{SKU: "mug", Qty: 1})
+			defer synctest.Wait() // a poll that Tell starts finds nothing
+			return fixture.Add.Tell(r.Context(), p, fixture.Carts.Ref("a"), fixture.AddItem{SKU: "mug", Qty: 1})
 		}, memoStays)
 		wantMemoAnswer(t, h, memoRequest("/", "k", "a"), 200, "result")
 		synctest.Wait()

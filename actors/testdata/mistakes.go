@@ -29,7 +29,7 @@ var (
 	failure = actors.Message[actors.Failed[int], actors.None](carts, "failure")
 	foreign = actors.Message[paid, actors.None](stocks, "foreign")
 
-	enter = actors.CommitAction[int](carts, "enter")
+	enter = actors.CommitAction(carts, "enter", func(context.Context, any, actors.Committing[int]) (int, error) { return 0, nil })
 
 	_ = actors.Query(carts, "wrong", func(s stock) int { return s.N })  // want "does not match|cannot use"
 	_ = actors.Shared(carts, "wrong", func(s stock) int { return s.N }) // want "does not match|cannot use"
@@ -82,15 +82,15 @@ func main() {
 	state, _ := carts.Ref("a").Snapshot(ctx, c)
 	_ = charge.By(func(context.Context, actors.EffectCall[int]) (string, error) { return text, nil })
 
-	number, _ = add.Ask(ctx, c, carts.Ref("a"), 1)                                                        // want "cannot use add.Ask"
-	_, _ = add.Ask(ctx, c, stocks.Ref("a"), 1)                                                            // want "cannot use stocks.Ref"
-	_, _ = add.Ask(ctx, c, carts.Ref("a"), "1")                                                           // want "cannot use .1."
-	_, _ = add.Ask(ctx, c, carts.Ref("a"))                                                                // want "not enough arguments"
-	_, _ = add.Tell(ctx, c, carts.Ref("a"), 1, actors.Key("k"))                                           // want "cannot use actors.Key"
-	_, _ = add.Tell(ctx, c, "a", 1)                                                                       // want "cannot use .a."
-	_, _ = count.Ask(ctx, c, stocks.Ref("a"))                                                             // want "cannot use stocks.Ref"
-	_ = charge.By(func(context.Context, actors.EffectCall[string]) (string, error) { return text, nil })  // want "cannot use func"
-	_ = charge.By(func(context.Context, actors.EffectCall[int]) (int, error) { return number, nil })      // want "cannot use func"
-	_ = enter.By("any", func(context.Context, actors.Tx, actors.Committing[string]) error { return nil }) // want "cannot use func"
-	_ = stock(state.N)                                                                                    // want "cannot convert"
+	number, _ = add.Ask(ctx, c, carts.Ref("a"), 1)                                                                   // want "cannot use add.Ask"
+	_, _ = add.Ask(ctx, c, stocks.Ref("a"), 1)                                                                       // want "cannot use stocks.Ref"
+	_, _ = add.Ask(ctx, c, carts.Ref("a"), "1")                                                                      // want "cannot use .1."
+	_, _ = add.Ask(ctx, c, carts.Ref("a"))                                                                           // want "not enough arguments"
+	_, _ = add.Tell(ctx, c, carts.Ref("a"), 1, actors.Key("k"))                                                      // want "cannot use actors.Key"
+	_, _ = add.Tell(ctx, c, "a", 1)                                                                                  // want "cannot use .a."
+	_, _ = count.Ask(ctx, c, stocks.Ref("a"))                                                                        // want "cannot use stocks.Ref"
+	_ = charge.By(func(context.Context, actors.EffectCall[string]) (string, error) { return text, nil })             // want "cannot use func"
+	_ = charge.By(func(context.Context, actors.EffectCall[int]) (int, error) { return number, nil })                 // want "cannot use func"
+	_ = actors.CommitAction(carts, "leave", func(context.Context, any, actors.Committing[int]) error { return nil }) // want "does not match"
+	_ = stock(state.N)                                                                                               // want "cannot convert"
 }

@@ -25,7 +25,6 @@ import (
 
 	"github.com/alexedwards/scs/sqlite3store"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/admin"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
@@ -197,7 +196,6 @@ func run(ctx context.Context, cfg config, out io.Writer, log *slog.Logger) error
 // runtimeConfig describes the shop's actors and live queries to the runtime. The shop and the operators' commands use the same one.
 func runtimeConfig(payments *PaymentClient, log *slog.Logger) runtime.Config {
 	return runtime.Config{
-		Actions:         []actors.CommitExecutor{sqlite.Action(SaveOrder, saveOrder)},
 		InstallTriggers: true,
 		Effects:         payments.Executors(),
 		Policy:          policy,

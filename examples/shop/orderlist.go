@@ -12,7 +12,7 @@ import (
 // The back office lists and sums orders with SQL. Each order writes its row of the table "orders" in the transaction that commits its
 // state, and two live queries follow that table.
 var (
-	SaveOrder = actors.CommitAction[OrderRow](Orders, "save_order")
+	SaveOrder = actors.CommitAction(Orders, "save_order", saveOrder)
 
 	LatestOrders = livequery.New("latest_orders", latestOrders, "orders")
 	Totals       = livequery.New("order_totals", orderTotals, "orders")
@@ -47,13 +47,13 @@ type OrderTotals struct {
 }
 
 // saveOrder performs SaveOrder. Only the status of an order changes after it was placed.
-func saveOrder(ctx context.Context, tx *sql.Tx, c actors.Committing[OrderRow]) error {
+func saveOrder(ctx context.Context, tx *sql.Tx, c actors.Committing[OrderRow]) (actors.None, error) {
 	r := c.In
 	_, err := tx.ExecContext(ctx, `
 		INSERT INTO orders (id, customer, pieces, total, currency, status, placed_at) VALUES (?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET status = excluded.status`,
 		r.ID, r.Customer, r.Pieces, r.Total.Minor, r.Total.Currency, r.Status, r.At.UnixMicro())
-	return err
+	return actors.None{}, err
 }
 
 // latestOrders returns the last orders, the newest first.

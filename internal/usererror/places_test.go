@@ -24,7 +24,6 @@ import (
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
-	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/files"
@@ -65,7 +64,9 @@ var (
 	counters = actors.Define("counter", func() counter { return counter{} })
 	count    = actors.Shared(counters, "count", func(c counter) int { return c.N })
 	read     = actors.QueryWith(counters, "read", func(counter, none) (none, error) { return none{}, errorAt("query") })
-	save     = actors.CommitAction[none](counters, "save")
+	save     = actors.CommitAction(counters, "save", func(context.Context, *sql.Tx, actors.Committing[none]) (none, error) {
+		return none{}, errorAt("commit action")
+	})
 	call     = actors.Effect[none, none](counters, "call")
 	stream   = actors.Effect[none, none](counters, "stream")
 	progress = actors.Reports(stream, "progress", func(*counter, *turn, actors.Reported[none, int]) error { return errorAt("handler of reports") })
@@ -164,9 +165,6 @@ func newApp(t *testing.T) *app {
 				_ = progress.Report(ctx, 1) // its error ends the attempt anyway
 				return none{}, errorAt("effect with reports")
 			}),
-		},
-		Actions: []actors.CommitExecutor{
-			sqlite.Action(save, func(context.Context, *sql.Tx, actors.Committing[none]) error { return errorAt("commit action") }),
 		},
 	})
 	err := a.rt.DB.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {

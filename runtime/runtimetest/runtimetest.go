@@ -17,7 +17,7 @@ import (
 // Runtime is the running runtime of one test, with methods to control and inspect it.
 type Runtime struct {
 	*runtime.Runtime
-	// DB is its database: for an application's own tables, which commit actions write, and for TellTx. Create the
+	// DB is its database: for an application's own tables, which commit actions write. Create the
 	// tables of live queries before the first page is opened: their triggers are installed then.
 	DB *sqlite.Store
 

@@ -35,7 +35,7 @@ var (
 	paid   = actors.Message[actors.Done[tariff, string], actors.None](lamps, "paid")
 	unpaid = actors.Message[actors.Failed[tariff], actors.None](lamps, "unpaid")
 	bill   = actors.Effect[tariff, string](lamps, "bill")
-	note   = actors.CommitAction[string](lamps, "note")
+	note   = actors.CommitAction(lamps, "note", insertNote)
 )
 
 func init() {
@@ -75,7 +75,12 @@ var hall = lamps.Ref("hall")
 // open opens a runtime with lamps whose notes are rows of a table.
 func open(t testing.TB) *runtimetest.Runtime {
 	t.Helper()
-	rt := runtimetest.OpenConfig(t, config())
+	return openConfig(t, config())
+}
+
+func openConfig(t testing.TB, cfg runtime.Config) *runtimetest.Runtime {
+	t.Helper()
+	rt := runtimetest.OpenConfig(t, cfg)
 	err := rt.DB.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
 		_, err := tx.ExecContext(ctx, "CREATE TABLE notes (lamp TEXT)")
 		return err
@@ -87,13 +92,12 @@ func open(t testing.TB) *runtimetest.Runtime {
 }
 
 func config() runtime.Config {
-	return runtime.Config{
-		Types: []actors.AnyType{lamps}, Policy: actors.InsecureAllowAll(),
-		Actions: []actors.CommitExecutor{sqlite.Action(note, func(ctx context.Context, tx *sql.Tx, c actors.Committing[string]) error {
-			_, err := tx.ExecContext(ctx, "INSERT INTO notes VALUES (?)", c.In)
-			return err
-		})},
-	}
+	return runtime.Config{Types: []actors.AnyType{lamps}, Policy: actors.InsecureAllowAll()}
+}
+
+func insertNote(ctx context.Context, tx *sql.Tx, c actors.Committing[string]) (actors.None, error) {
+	_, err := tx.ExecContext(ctx, "INSERT INTO notes VALUES (?)", c.In)
+	return actors.None{}, err
 }
 
 func lightUp(t testing.TB, rt *runtimetest.Runtime, last time.Duration) {
@@ -261,12 +265,11 @@ func TestStagedEffectsAreInOrderOfEmission(t *testing.T) {
 func TestEffectsWithAnExecutorAreNotStaged(t *testing.T) {
 	onBothClocks(t, func(t *testing.T) {
 		cfg := config()
-		cfg.Actions = []actors.CommitExecutor{sqlite.Action(note, func(context.Context, *sql.Tx, actors.Committing[string]) error { return nil })}
 		cfg.Effects = []actors.Executor{bill.By(func(context.Context, actors.EffectCall[tariff]) (string, error) {
 			time.Sleep(30 * time.Millisecond)
 			return "paid", nil
 		})}
-		rt := runtimetest.OpenConfig(t, cfg)
+		rt := openConfig(t, cfg)
 		lightUp(t, rt, time.Hour)
 		rt.Drain(t)
 		if l := runtimetest.Snapshot(t, rt, hall); l.Paid != "paid" {

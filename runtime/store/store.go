@@ -31,8 +31,9 @@ type Table = engine.Table
 //	SQL    bool   // Write needs a *sql.Tx on PostgreSQL too
 //	Write  func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error)
 //
-// Write gets a pgx.Tx on PostgreSQL and a *sql.Tx otherwise, and the same transaction for TellTx. It returns a JSON document. Its ctx ends at the
-// WriteLimit of the driver's Config. It runs on another goroutine, and runs again after a conflict with another transaction.
+// Write gets a pgx.Tx on PostgreSQL and a *sql.Tx otherwise, and the same transaction for MarkChanged. It returns a JSON document. Tell, Enqueue and
+// Destroy with its ctx commit with the transaction. That ctx ends at the WriteLimit of the driver's Config.
+// Write runs on another goroutine, and runs again after a conflict with another transaction.
 type RowsWrite = engine.RowsWrite
 
 // Written is what is stored under the key of a [RowsWrite]. Its fields are:

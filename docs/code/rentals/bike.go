@@ -96,11 +96,11 @@ func sendMailWith(mailer Mailer) actors.Executor {
 	})
 }
 
-var RecordRide = actors.CommitAction[string](Bikes, "record_ride")
+var RecordRide = actors.CommitAction(Bikes, "record_ride", recordRide)
 
-func recordRide(ctx context.Context, tx *sql.Tx, c actors.Committing[string]) error {
+func recordRide(ctx context.Context, tx *sql.Tx, c actors.Committing[string]) (actors.None, error) {
 	_, err := tx.ExecContext(ctx, "INSERT INTO rides (bike, rider) VALUES (?, ?)", c.ActorID, c.In)
-	return err
+	return actors.None{}, err
 }
 
 // Rider is a customer.

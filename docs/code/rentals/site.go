@@ -18,25 +18,19 @@ func config(mailer Mailer, policy actors.Policy) runtime.Config {
 	return runtime.Config{
 		Types:   []actors.AnyType{Bikes, Riders},
 		Effects: []actors.Executor{sendMailWith(mailer)},
-		Actions: []actors.CommitExecutor{sqlite.Action(RecordRide, recordRide)},
 		Policy:  policy,
 	}
 }
 
 // register stores a customer and their first points together.
 func register(ctx context.Context, db *sqlite.Store, rt *runtime.Runtime, email string) error {
-	var message actors.MessageRef
-	err := db.Write(ctx, func(ctx context.Context, tx *sql.Tx) (err error) {
-		if _, err = tx.ExecContext(ctx, "INSERT INTO customers (email) VALUES (?)", email); err != nil {
+	return db.Write(ctx, func(ctx context.Context, tx *sql.Tx) error {
+		if _, err := tx.ExecContext(ctx, "INSERT INTO customers (email) VALUES (?)", email); err != nil {
 			return err
 		}
-		message, err = AddPoints.TellTx(ctx, rt, sqlite.Tx(tx), Riders.Ref(email), 100)
+		_, err := AddPoints.Tell(ctx, rt, Riders.Ref(email), 100)
 		return err
 	})
-	if err == nil {
-		rt.Announce(message) // otherwise it waits for the next poll
-	}
-	return err
 }
 
 func routes(live *web.Live) http.Handler {

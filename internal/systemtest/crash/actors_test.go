@@ -3,8 +3,11 @@
 package crash
 
 import (
+	"context"
+	"database/sql"
 	"errors"
 	"hash/crc32"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -119,8 +122,18 @@ var (
 	request  = actors.Message[call, actors.None](notaries, "request")
 	sealed   = actors.Message[actors.Done[call, string], actors.None](notaries, "sealed")
 	stamp    = actors.Effect[call, string](notaries, "stamp")
-	enter    = actors.CommitAction[call](notaries, "enter")
+	enter    = actors.CommitAction(notaries, "enter", insertIntoLedger)
 )
+
+// ledgerDatabase is the database of this process. config sets it.
+var ledgerDatabase atomic.Pointer[database]
+
+func insertIntoLedger(ctx context.Context, tx *sql.Tx, c actors.Committing[call]) (actors.None, error) {
+	insert := "INSERT INTO ledger (notary, place, call_name) VALUES (" + ledgerDatabase.Load().threeValues + ")"
+	_, err := tx.ExecContext(ctx, insert, c.ActorID, c.Sequence, c.In.Call)
+	reached(inAction)
+	return actors.None{}, err
+}
 
 func (n *notary) request(t *actors.Turn[notary], in call) (actors.None, error) {
 	n.Asked = append(n.Asked, in.Call)

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
@@ -24,30 +23,22 @@ type database struct {
 	// raw opens it for the checker, bypassing the store. level is the isolation level that gives a consistent snapshot.
 	raw   func(address string) (*sql.DB, error)
 	level sql.IsolationLevel
-	// enter performs the notaries' commit action.
-	enter func() actors.CommitExecutor
+	// threeValues is the placeholders of three arguments.
+	threeValues string
 	// reminderColumns names the columns of a reminder's key and interval.
 	reminderColumns string
 }
 
 var databases = []database{
-	{"sqlite", sqliteFile, openSQLite, rawSQLite, sql.LevelDefault, enterSQLite, "r.key, r.interval"},
-	{"postgres", postgresDatabase, openPostgres, rawPostgres, sql.LevelRepeatableRead, enterPostgres, "r.key, r.interval"},
-	{"mysql", mysqlDatabase, openMySQL, rawMySQL, sql.LevelRepeatableRead, enterMySQL, "r.reminder_key, r.period"},
+	{"sqlite", sqliteFile, openSQLite, rawSQLite, sql.LevelDefault, "?, ?, ?", "r.key, r.interval"},
+	{"postgres", postgresDatabase, openPostgres, rawPostgres, sql.LevelRepeatableRead, "$1, $2, $3", "r.key, r.interval"},
+	{"mysql", mysqlDatabase, openMySQL, rawMySQL, sql.LevelRepeatableRead, "?, ?, ?", "r.reminder_key, r.period"},
 }
 
 func sqliteFile(_ *testing.T, folder string) string { return filepath.Join(folder, "crash.db") }
 
 func openSQLite(ctx context.Context, address string) (store.Store, error) {
 	return sqlite.Open(ctx, address)
-}
-
-func enterSQLite() actors.CommitExecutor {
-	return sqlite.Action(enter, func(ctx context.Context, tx *sql.Tx, c actors.Committing[call]) error {
-		_, err := tx.ExecContext(ctx, "INSERT INTO ledger (notary, place, call_name) VALUES (?, ?, ?)", c.ActorID, c.Sequence, c.In.Call)
-		reached(inAction)
-		return err
-	})
 }
 
 func rawSQLite(address string) (*sql.DB, error) {

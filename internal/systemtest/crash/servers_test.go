@@ -15,7 +15,6 @@ import (
 	"github.com/jackc/pgx/v5"
 	_ "github.com/jackc/pgx/v5/stdlib"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
@@ -37,14 +36,6 @@ func openPostgres(ctx context.Context, dsn string) (store.Store, error) {
 	return postgres.Open(ctx, dsn)
 }
 
-func enterPostgres() actors.CommitExecutor {
-	return postgres.Action(enter, func(ctx context.Context, tx pgx.Tx, c actors.Committing[call]) error {
-		_, err := tx.Exec(ctx, "INSERT INTO ledger (notary, place, call_name) VALUES ($1, $2, $3)", c.ActorID, c.Sequence, c.In.Call)
-		reached(inAction)
-		return err
-	})
-}
-
 func rawPostgres(dsn string) (*sql.DB, error) { return sql.Open("pgx", dsn) }
 
 func mysqlDatabase(t *testing.T, _ string) string {
@@ -58,13 +49,5 @@ func mysqlDatabase(t *testing.T, _ string) string {
 }
 
 func openMySQL(ctx context.Context, dsn string) (store.Store, error) { return mysql.Open(ctx, dsn) }
-
-func enterMySQL() actors.CommitExecutor {
-	return mysql.Action(enter, func(ctx context.Context, tx *sql.Tx, c actors.Committing[call]) error {
-		_, err := tx.ExecContext(ctx, "INSERT INTO ledger (notary, place, call_name) VALUES (?, ?, ?)", c.ActorID, c.Sequence, c.In.Call)
-		reached(inAction)
-		return err
-	})
-}
 
 func rawMySQL(dsn string) (*sql.DB, error) { return sql.Open("mysql", dsn) }

@@ -112,6 +112,7 @@ func retryTransient[T any](do func() (T, error)) (v T, err error) {
 
 // config returns a configuration in which leases and heartbeats expire after a second, so that a short round has many recoveries.
 func config(d *database, b *build, folder string) runtime.Config {
+	ledgerDatabase.Store(d)
 	perform := appendTo(filepath.Join(folder, stampsFile))
 	effects := []actors.Executor{stamp.By(perform), b.pay.By(perform)}
 	if b.insure != nil {
@@ -120,7 +121,6 @@ func config(d *database, b *build, folder string) runtime.Config {
 	return runtime.Config{
 		Types:   []actors.AnyType{counters, accounts, notaries, tickers, b.trips},
 		Effects: effects,
-		Actions: []actors.CommitExecutor{d.enter()},
 		Policy:  actors.InsecureAllowAll(),
 		// Turns fail and processes die on purpose. What the test finds would be lost among those lines.
 		Logger: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError})),

@@ -1,7 +1,9 @@
 package storetest
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
@@ -16,6 +18,24 @@ func (w *world) destroy(actor string) store.Destroyed {
 	return d
 }
 
+func destroyJoinsTransaction(w *world) {
+	a := w.ask("p", "a")
+	for _, end := range []error{errors.New("rolled back"), nil} {
+		_, err := w.WriteRows(w.ctx(), rowsWrite("key", "1", func(ctx context.Context, tx actors.Tx) error {
+			d, err := w.DestroyTx(ctx, tx, key("a"))
+			want(w, "destroyed", d, store.Destroyed{Existed: true, Instance: a.Fence.Instance})
+			return errors.Join(err, end)
+		}))
+		if !errors.Is(err, end) {
+			w.Fatalf("got %v, want %v", err, end)
+		}
+	}
+	for _, v := range fencedWrites {
+		want(w, v.name+" of the destroyed actor", v.run(w, &a.Turn), store.Fenced)
+	}
+	want(w, "existed afterwards", w.destroy("a").Existed, false)
+}
+
 var destroyTests = []test{
 	{"G28/destroy_reports_whether_the_actor_existed", func(w *world) {
 		want(w, "unknown", w.destroy("a").Existed, false)
@@ -24,6 +44,25 @@ var destroyTests = []test{
 		want(w, "existing", d.Existed, true)
 		want(w, "instance", d.Instance, e.Message.Instance)
 		want(w, "again", w.destroy("a").Existed, false)
+	}},
+	{"G28/destroy_in_a_transaction_commits_and_rolls_back_with_it", destroyJoinsTransaction},
+	{"G28/destroy_in_a_transaction_sees_an_actor_that_was_created_in_it", func(w *world) {
+		_, err := w.WriteRows(w.ctx(), rowsWrite("key", "1", func(ctx context.Context, tx actors.Tx) error {
+			unknown, unknownErr := w.DestroyTx(ctx, tx, key("a"))
+			enqueueErr := w.EnqueueTx(ctx, tx, message("a"))
+			created, createdErr := w.DestroyTx(ctx, tx, key("a"))
+			want(w, "unknown", unknown.Existed, false)
+			want(w, "created", created.Existed, true)
+			return errors.Join(unknownErr, enqueueErr, createdErr, w.EnqueueTx(ctx, tx, message("a")))
+		}))
+		w.must(err)
+		want(w, "sequence of the next message", w.tell("a").Message.Sequence, 2)
+	}},
+	{"G28/destroy_refuses_a_foreign_transaction", func(w *world) {
+		w.tell("a")
+		_, err := w.DestroyTx(w.ctx(), nil, key("a"))
+		want(w, "refused", errors.Is(err, actors.ErrForeignTransaction), true)
+		want(w, "existed afterwards", w.destroy("a").Existed, true)
 	}},
 	{"D46/nothing_of_a_destroyed_actor_acts_or_is_addressed", destroyLeavesNothingActive},
 	{"G28/a_fresh_incarnation_begins_at_sequence_1", func(w *world) {

@@ -1,6 +1,6 @@
 // Package mysql keeps a runtime's actors in a MySQL or MariaDB database, with one set of statements for both servers.
 //
-// [Open] and [New] return a [Store] for runtime.Open. [Tx] adapts a transaction for TellTx, and [Action] makes the executor of a commit action.
+// [Open] and [New] return a [Store] for runtime.Open. [Tx] adapts a transaction for TellTx.
 //
 //	db, err := mysql.Open(ctx, "shop:secret@tcp(db:3306)/shop")
 //	if err != nil {

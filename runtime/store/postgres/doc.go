@@ -1,7 +1,7 @@
 // Package postgres keeps a runtime's actors in PostgreSQL 15 or newer, natively on pgx: any number of processes on any
 // number of hosts may share a database.
 //
-// [Open] and [New] return a [Store] for runtime.Open. [Tx] adapts a transaction for TellTx, and [Action] makes the executor of a commit action.
+// [Open] and [New] return a [Store] for runtime.Open. [Tx] adapts a transaction for TellTx.
 // [WithSQL] turns a pgx.Tx into a *sql.Tx.
 //
 //	db, err := postgres.Open(ctx, "postgres://shop@db.internal/shop")

@@ -2,7 +2,7 @@
 // open, or memory.
 //
 // [Open] and [New] return a [Store] for runtime.Open, and [Store.Write] runs the application's SQL on it. [Tx] adapts a transaction for
-// TellTx, and [Action] makes the executor of a commit action.
+// TellTx.
 //
 //	db, err := sqlite.Open(ctx, "shop.db")
 //	if err != nil {

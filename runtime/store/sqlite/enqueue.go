@@ -22,8 +22,8 @@ func (transaction) Dialect() string { return "sqlite" }
 // Lend is for untyped.Lend.
 func (t transaction) Lend(_ context.Context, _ bool, f func(tx any) error) error { return f(t.tx) }
 
-// Tx lets TellTx join an application's transaction on the same database: one that Write handed out, or one of the
-// application's own that began IMMEDIATE, during which all actors wait.
+// Tx lets TellTx join an application's transaction on the same database. It must have begun IMMEDIATE, so all actors
+// wait until it ends.
 func Tx(tx *sql.Tx) actors.Tx { return transaction{tx} }
 
 // EnqueueTx stores a message inside an application's transaction. The error is actors.ErrForeignTransaction for one

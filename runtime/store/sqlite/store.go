@@ -22,8 +22,8 @@ func newStore(e *engine) *Store { return &Store{e, e} }
 
 // Write runs the application's statements in one transaction on the store's own writer: it begins IMMEDIATE, commits if f
 // returns nil and rolls back otherwise. All actors of this database wait meanwhile, so f's ctx and its statements end
-// Config.WriteLimit after the transaction has begun. Every runtime call except TellTx refuses that ctx. The error is f's own,
-// or *WriteLimit.
+// Config.WriteLimit after the transaction has begun. Tell, Enqueue and Destroy with that ctx commit with the transaction,
+// and a call that waits for an answer fails. The error is f's own, or *WriteLimit.
 func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.Tx) error) error {
 	return s.engine.Write(ctx, f)
 }

@@ -191,7 +191,7 @@ func (s *engine) Write(ctx context.Context, f func(ctx context.Context, tx *sql.
 		return s.writeOn(ctx, s.shared, f)
 	}
 	return s.withWriter(ctx, func(c *conn) error {
-		c.cache = nil // f may call TellTx
+		c.cache = nil // f may send to actors, and destroy them
 		return s.writeOn(ctx, s.facade, f)
 	})
 }

@@ -4,11 +4,9 @@ import (
 	"context"
 	"database/sql"
 
-	"github.com/jackc/pgx/v5"
 	"gorm.io/gorm"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
 // Supplier counts its deliveries.
@@ -26,7 +24,7 @@ type Delivery struct {
 var (
 	Suppliers = actors.Define("supplier", func() Supplier { return Supplier{} })
 	Deliver   = actors.Command(Suppliers, "deliver", (*Supplier).Deliver)
-	Restock   = actors.CommitAction[Delivery](Suppliers, "restock")
+	Restock   = actors.CommitAction(Suppliers, "restock", restock)
 )
 
 // Deliver counts a delivery and adds it to the stock, in one transaction.
@@ -36,11 +34,8 @@ func (s *Supplier) Deliver(t *actors.Turn[Supplier], in Delivery) error {
 	return nil
 }
 
-func restock(ctx context.Context, tx *sql.Tx, c actors.Committing[Delivery]) error {
+func restock(ctx context.Context, tx *sql.Tx, c actors.Committing[Delivery]) (actors.None, error) {
 	product := Product{Code: c.In.Code}
-	return onTx(ctx, tx).Model(&product).Update("stock", gorm.Expr("stock + ?", c.In.Quantity)).Error
-}
-
-func restockOnPostgres(ctx context.Context, tx pgx.Tx, c actors.Committing[Delivery]) error {
-	return postgres.WithSQL(ctx, tx, func(tx *sql.Tx) error { return restock(ctx, tx, c) })
+	err := onTx(ctx, tx).Model(&product).Update("stock", gorm.Expr("stock + ?", c.In.Quantity)).Error
+	return actors.None{}, err
 }

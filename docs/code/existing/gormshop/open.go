@@ -33,7 +33,6 @@ var Migrations embed.FS
 type Database struct {
 	Store   store.Store
 	Dialect goose.Dialect
-	Restock actors.CommitExecutor
 }
 
 // OpenPostgres sets DB and opens a store. The store has connections of its own.
@@ -44,7 +43,7 @@ func OpenPostgres(ctx context.Context, dsn string) (Database, error) {
 		return Database{}, err
 	}
 	db, err := postgres.Open(ctx, dsn)
-	return Database{db, goose.DialectPostgres, postgres.Action(Restock, restockOnPostgres)}, err
+	return Database{db, goose.DialectPostgres}, err
 }
 
 // OpenMySQL sets DB and opens a store on its pool.
@@ -58,7 +57,7 @@ func OpenMySQL(ctx context.Context, dsn string) (Database, error) {
 		return Database{}, err
 	}
 	db, err := mysql.New(ctx, pool, mysql.Config{})
-	return Database{db, goose.DialectMySQL, mysql.Action(Restock, restock)}, err
+	return Database{db, goose.DialectMySQL}, err
 }
 
 // OpenSQLite sets DB and opens a store on its pool, which is one of modernc.org/sqlite.
@@ -72,7 +71,7 @@ func OpenSQLite(ctx context.Context, path string) (Database, error) {
 		return Database{}, err
 	}
 	db, err := sqlite.New(ctx, pool, sqlite.Config{})
-	return Database{db, goose.DialectSQLite3, sqlite.Action(Restock, restock)}, err
+	return Database{db, goose.DialectSQLite3}, err
 }
 
 // dialector is GORM's own for SQLite, and also knows the errors of modernc.org/sqlite.
@@ -105,7 +104,6 @@ func Start(ctx context.Context, db Database, migrations fs.FS) (*runtime.Runtime
 	}
 	return runtime.Open(ctx, db.Store, runtime.Config{
 		Types:           []actors.AnyType{Suppliers},
-		Actions:         []actors.CommitExecutor{db.Restock},
 		Policy:          actors.Rules(ProductByCode.Public(), Buy.Public()),
 		InstallTriggers: true, // also after a migration has replaced a table
 	})

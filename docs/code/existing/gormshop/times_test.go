@@ -11,16 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/jackc/pgx/v5"
 	gormpostgres "gorm.io/driver/postgres"
 	"gorm.io/gorm"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/docs/code/existing/internal/sitetest"
 	"github.com/lockstep-go/lockstep/runtime/store"
-	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
 // withParameters returns an address that has more parameters.
@@ -80,11 +77,11 @@ func compareTimes(t *testing.T, db Database) {
 	sell := func(seller string, db *gorm.DB) error {
 		return errors.Join(db.Create(&Sale{Code: seller, CreatedAt: noon}).Error, read(seller, db))
 	}
-	db.Restock = commitAction(db.Store, func(db *gorm.DB) error { return sell("a commit action", db) })
+	inCommit = func(db *gorm.DB) error { return sell("a commit action", db) }
 	s := startShop(t, db)
 	must(t, sell("DB", DB))
 	s.post("/sell", func(_ *http.Request, db *gorm.DB, _ Purchase) error { return sell("a form", db) })
-	must(t, Deliver.Ask(actors.AsServer(t.Context()), s.rt, Suppliers.Ref("pottery"), Delivery{}))
+	must(t, runInCommit.Ask(actors.AsServer(t.Context()), s.rt, Suppliers.Ref("pottery"), actors.None{}))
 	_, err := db.Store.(store.Tables).ReadRows(t.Context(), store.RowsRead{SQL: true, Read: func(ctx context.Context, tx any) error {
 		return read("a live query", onTx(ctx, tx.(*sql.Tx)))
 	}})
@@ -98,16 +95,14 @@ func compareTimes(t *testing.T, db Database) {
 	}
 }
 
-// commitAction returns a function as the commit action Restock of a store.
-func commitAction(db store.Store, f func(*gorm.DB) error) actors.CommitExecutor {
-	do := func(ctx context.Context, tx *sql.Tx, _ actors.Committing[Delivery]) error { return f(onTx(ctx, tx)) }
-	switch db.Dialect() {
-	case "mysql":
-		return mysql.Action(Restock, do)
-	case "sqlite":
-		return sqlite.Action(Restock, do)
-	}
-	return postgres.Action(Restock, func(ctx context.Context, tx pgx.Tx, c actors.Committing[Delivery]) error {
-		return postgres.WithSQL(ctx, tx, func(tx *sql.Tx) error { return do(ctx, tx, c) })
+// runInCommit is a message whose commit action calls inCommit.
+var (
+	inCommit     func(*gorm.DB) error
+	callInCommit = actors.CommitAction(Suppliers, "call", func(ctx context.Context, tx *sql.Tx, _ actors.Committing[actors.None]) (actors.None, error) {
+		return actors.None{}, inCommit(onTx(ctx, tx))
 	})
-}
+	runInCommit = actors.Command(Suppliers, "run_in_commit", func(_ *Supplier, t *actors.Turn[Supplier], in actors.None) error {
+		callInCommit.Stage(t, in)
+		return nil
+	})
+)
