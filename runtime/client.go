@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/sender"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/writeclient"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -72,9 +73,9 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	if change := c.RowChange(); change != "" {
 		e.Cap = 0 // a full mailbox must not refuse the write of a row
 		e.IfExists = change == untyped.RowLeft || change == untyped.RowDeleted
-	} else if action := untyped.AttemptIn(ctx); action != nil && action.Hops > maxHops && !c.IsJob() {
-		return nil, actors.Permanent(fmt.Errorf("send %s.%s: commit actions and handlers have led to each other %d times; "+
-			"a function of OnWrite should send its message only if Before and After differ in what that is about", c.Type, c.Operation, maxHops))
+	} else if writeclient.Hops(ctx) > maxHops && !c.IsJob() {
+		return nil, actors.Permanent(fmt.Errorf("send %s.%s: functions of OnWrite and handlers have led to each other %d times; "+
+			"send the message only if Before and After differ in what that is about", c.Type, c.Operation, maxHops))
 	}
 	if c.IdempotencyKey != "" {
 		fingerprint, err := ids.Fingerprint(c.Operation, c.Arguments)
@@ -86,7 +87,7 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	return e, nil
 }
 
-// maxHops ends a handler whose commit action leads to the same handler again, without end.
+// maxHops ends a function of OnWrite whose message changes the row again, without end.
 const maxHops = 100
 
 // isOwnCall reports whether a call needs no rule: that of a job, of a row, or of a commit action, which is its actor's own.
@@ -98,11 +99,7 @@ func isOwnCall(ctx context.Context, c actors.Call) bool {
 func (rt *Runtime) beginCall(ctx context.Context, verb string, c actors.Call, m *store.Message) (context.Context, telemetry.Span) {
 	ctx, span := rt.emit.CallStarted(ctx, verb, m)
 	if !c.IsJob() {
-		from := sender.Sender{User: rt.visitorOf(ctx, c), IsTold: verb == "tell"}
-		if action := untyped.AttemptIn(ctx); action != nil {
-			from.Hops = action.Hops
-		}
-		m.Meta = from.AddTo(m.Meta)
+		m.Meta = sender.Sender{User: rt.visitorOf(ctx, c), IsTold: verb == "tell", Hops: writeclient.Hops(ctx)}.AddTo(m.Meta)
 	}
 	return ctx, span
 }

@@ -10,7 +10,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
@@ -267,26 +266,6 @@ func TestActorCannotDestroyItselfInItsCommit(t *testing.T) {
 		}
 		s.expect(t, rt.Runtime, "a", "first")
 		expectSales(t, db, "first")
-	})
-}
-
-func TestHandlerAndActionThatCallEachOtherEndAsADeadLetter(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		s, db := defineSales(t), openSales(t)
-		s.do = func(ctx context.Context, _ appTx, c actors.Committing[string]) error {
-			_, err := s.write.Tell(ctx, c.Client, s.Ref(c.ActorID), c.In)
-			return err
-		}
-		rt := start(t, db, patient(s))
-		s.tell(t, rt.Runtime, "a", "again")
-		pass(time.Minute)
-		letters, err := db.DeadLetters(t.Context(), 10)
-		if err != nil || len(letters) != 1 || letters[0].Message.Attempts != 1 || !strings.Contains(letters[0].ErrorText, "each other 100 times") {
-			t.Errorf("dead letters: %+v, %v", letters, err)
-		}
-		if n, err := s.count.Ask(t.Context(), rt, s.Ref("a")); n != 100 || err != nil {
-			t.Errorf("%d turns have committed, want 100 (%v)", n, err)
-		}
 	})
 }
 

@@ -364,6 +364,17 @@ func TestHandlerChangesItsRowForTheVisitor(t *testing.T) {
 	})
 }
 
+func TestHookAndHandlerThatLeadToEachOtherEndAsADeadLetter(t *testing.T) {
+	withWatches(t, func(t *testing.T, w *watches) {
+		w.orders.OnWrite(func(ctx context.Context, _ *sql.Tx, o orderWrite) error {
+			return errorOf(w.rename.Tell(ctx, o.Client, w.typ.Ref(o.After.ID), "Again"))
+		})
+		w.setStatus("roof", "on_hold")
+		w.waitForCount("lockstep_dead_letters WHERE error_text LIKE '%only if Before and After differ%'", 1)
+		want(t, "changes", w.text(`SELECT price FROM orders WHERE id = 'roof'`), "99")
+	})
+}
+
 func TestOnlyThoseWhoSeeARowReachItsActor(t *testing.T) {
 	withWatches(t, func(t *testing.T, w *watches) {
 		reach := func(user, id string) string {

@@ -7,7 +7,7 @@ import "encoding/json"
 type Sender struct {
 	User   string `json:"user,omitempty"` // the visitor, if the actor belongs to a row
 	IsTold bool   `json:"told,omitempty"` // the call was a Tell, which does not wait for the result
-	Hops   int    `json:"hops,omitempty"` // commit actions that have led to the message, one after another
+	Hops   int    `json:"hops,omitempty"` // functions of OnWrite that have led to the message, each through a handler
 }
 
 // In returns the sender in the metadata of a message, which may be nil.

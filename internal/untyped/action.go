@@ -41,7 +41,7 @@ type CommitAttempt struct {
 
 	IsOfRun bool   // the code of a run has staged it, and no handler
 	User    string // the visitor for whom a handler of a row's actor has staged it, or ""
-	Hops    int    // for the messages that it sends: see sender.Sender
+	Hops    int    // of the message whose handler has staged it: see sender.Sender
 	Client  any    // the runtime, as an actors.Client
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/untyped"
 )
 
 type key struct{}
@@ -30,12 +31,28 @@ func ForHook(ctx context.Context) actors.Client { return server{Of(ctx)} }
 
 type server struct{ actors.Client }
 
+type hopsKey struct{}
+
+func fromHook(ctx context.Context) context.Context {
+	hops := 1
+	if action := untyped.AttemptIn(ctx); action != nil {
+		hops += action.Hops
+	}
+	return context.WithValue(actors.AsServer(ctx), hopsKey{}, hops)
+}
+
+// Hops returns sender.Sender.Hops for a message that is sent with ctx.
+func Hops(ctx context.Context) int {
+	hops, _ := ctx.Value(hopsKey{}).(int)
+	return hops
+}
+
 func (c server) TellCall(ctx context.Context, call actors.Call) (actors.MessageRef, error) {
-	return c.Client.TellCall(actors.AsServer(ctx), call)
+	return c.Client.TellCall(fromHook(ctx), call)
 }
 
 func (c server) TellManyCall(ctx context.Context, calls []actors.Call) ([]actors.Told, error) {
-	return c.Client.TellManyCall(actors.AsServer(ctx), calls)
+	return c.Client.TellManyCall(fromHook(ctx), calls)
 }
 
 func (c server) DestroyCall(ctx context.Context, typ, id string) (bool, error) {

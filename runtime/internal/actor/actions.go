@@ -86,7 +86,7 @@ func (a *Actions) runOne(ctx context.Context, tx actors.Tx, n int) (err error) {
 		MessageID: t.Message.ID, Sequence: t.Sequence, Attempt: t.Attempts, Generation: t.Fence.Generation,
 	}
 	if !at.IsOfRun { // a run acts for no user, whichever message has continued it
-		if at.Hops = a.sender.Hops + 1; a.user != nil {
+		if at.Hops = a.sender.Hops; a.user != nil {
 			at.User, ctx = a.sender.User, withUser{ctx, a.user}
 		}
 	}
