@@ -30,7 +30,7 @@ const (
 const SiteFolder = "internal/site"
 
 // revision orders the starters, so that an update never goes back. A test says when to raise it.
-const revision = 21
+const revision = 22
 
 // oldestRevision is that of release 0.7. An application with an earlier one updates through that release.
 const oldestRevision = 17

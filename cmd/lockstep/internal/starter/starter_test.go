@@ -70,7 +70,7 @@ func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(co
 var revisions = []string{
 	"f72e9da8e27d", "9dd403a0bad6", "5693d008f954", "b0bd11bba323", "957f7b537113", "01e69f343b20", "17683700330f", "5dc849c04da6",
 	"eee4006f7f2c", "5dde609b452c", "99138fd284f2", "1c76cfb1bc2c", "86b46fdec3fc", "f14ee365eac3", "6618fff6c726", "ba01157f15e0",
-	"89dc1742cb82", "58e76fffe34e", "f031ee3eca16", "06327d81570c", "abef0b63662d",
+	"89dc1742cb82", "58e76fffe34e", "f031ee3eca16", "06327d81570c", "abef0b63662d", "32cacbd5107d",
 }
 
 func TestChangedStarterHasANewRevision(t *testing.T) {
@@ -83,7 +83,7 @@ func TestChangedStarterHasANewRevision(t *testing.T) {
 // teamsRevisions has the digest of each revision of the files of teams, from 1.
 var teamsRevisions = []string{
 	"4b92d5609af0", "facdd93ad792", "5fb37aa10722", "e18f138da369", "65c1e2f21f2a", "e9fb9d2d62c3", "dd09d4a4dda1", "652198519dcd",
-	"89ac8a990a0b", "9221338a9185", "04f6fa1f227f", "e1049fbc5000", "356333cb3392", "563599d4ce6f",
+	"89ac8a990a0b", "9221338a9185", "04f6fa1f227f", "e1049fbc5000", "356333cb3392", "563599d4ce6f", "642c2bd72874",
 }
 
 func TestChangedTeamsHaveANewRevision(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 const TeamsRecordFile = ".lockstep/teams"
 
 // teamsRevision orders the versions of the files of teams. A test says when to raise it.
-const teamsRevision = 14
+const teamsRevision = 15
 
 // oldestTeamsRevision is that of release 0.7.
 const oldestTeamsRevision = 10

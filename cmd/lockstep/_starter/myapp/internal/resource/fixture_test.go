@@ -29,6 +29,9 @@ const tables = `
 		test_shelf_id text NOT NULL, box_id text, cover text REFERENCES stored_files
 	);
 	CREATE TABLE test_team_shelves (id text PRIMARY KEY, team_id text, created bigint NOT NULL, name text NOT NULL, state text NOT NULL);
+	CREATE TABLE test_crates (
+		id text PRIMARY KEY, owner text NOT NULL REFERENCES users ON DELETE CASCADE, created bigint NOT NULL, name text NOT NULL, state text NOT NULL
+	);
 	CREATE TABLE test_notices (id text PRIMARY KEY, team_id text, created bigint NOT NULL, text text NOT NULL)`
 
 // A shelf has a page, a history and an action.
@@ -135,6 +138,10 @@ func before(text string) templ.Component {
 
 // open runs some features on a database that also has the tables of these tests.
 func open(t *testing.T, features ...site.Feature) sitetest.Site {
+	return openWithTables(t, tables, features...)
+}
+
+func openWithTables(t *testing.T, tables string, features ...site.Feature) sitetest.Site {
 	app := site.ForTest()
 	address := sitetest.MigratedDatabase(t, app)
 	_, err := app.Open(t.Context(), sitetest.Folder(), address, t.TempDir(), false, nil)

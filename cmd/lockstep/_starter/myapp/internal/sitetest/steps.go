@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web/webtest"
 
 	"example.com/myapp/internal/value"
@@ -130,6 +131,24 @@ func (s Site) Count(table string) int {
 	var count int
 	Must(s.t, s.App.DB().QueryRow(`SELECT count(*) FROM `+table).Scan(&count))
 	return count
+}
+
+// HasActor reports whether an actor is stored.
+func (s Site) HasActor(t actors.AnyType, id string) bool {
+	s.t.Helper()
+	_, exists, err := s.App.Runtime().Admin().Unchecked().Actor(s.t.Context(), actors.Address{Type: t.Definition().Name, ID: id})
+	Must(s.t, err)
+	return exists
+}
+
+// WaitUntilDestroyed waits for the job that destroys the actor of a deleted row.
+func (s Site) WaitUntilDestroyed(t actors.AnyType, id string) {
+	s.t.Helper()
+	for deadline := time.Now().Add(time.Minute); s.HasActor(t, id); time.Sleep(20 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			s.t.Fatalf("the actor %s of %s was not destroyed", t.Definition().Name, id)
+		}
+	}
 }
 
 // Must ends the test if there is an error.
