@@ -43,6 +43,14 @@ var checkedResources = []string{
 	"--history --under parent folders name:string 'parent:references:folders?' scan:file:image,100kB marks.done:bool 'marks.see:references:folders?'",
 }
 
+// checkedWorkflows are for the rows of an owner, of all users, of admins and of a team. The last is named like a package that its code imports.
+var checkedWorkflows = []string{
+	"--actor --for folders archiving",
+	"--shared --page polls question:string 'closed:bool?' fee:references", "--actor --for polls closing closed=false",
+	"--admin --page audits subject:string passed:bool", "--actor --for audits follow_up passed=false",
+	"--actor --for imprints time status=sent",
+}
+
 // otherNames lets one application follow two guides that both have customers and invoices. The names keep their lengths and first letters,
 // which the guide's code depends on.
 var otherNames = strings.NewReplacer("customer", "composer", "Customer", "Composer", "invoice", "imprint", "Invoice", "Imprint")
@@ -65,7 +73,7 @@ var generatedApplication = &application{make: func(t *testing.T) *shell {
 	random := rand.New(rand.NewPCG(seed, 0))
 	drawn := slices.Concat(randomResources(random), randomActors(random))
 	t.Log(strings.Join(drawn, "\n"))
-	s.generate(slices.Concat(checkedResources, []string{"--actor main", "--actor --shared blood_test", "--actor --admin series"}, drawn)...)
+	s.generate(slices.Concat(checkedResources, checkedWorkflows, []string{"--actor main", "--actor --shared blood_test", "--actor --admin series"}, drawn)...)
 	s.adoptExistingTables()
 	s.addUserField()
 	s.addRoles()

@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 
@@ -12,6 +11,7 @@ import (
 	"example.com/myapp/features/clients"
 	"example.com/myapp/features/deals"
 	"example.com/myapp/features/notes"
+	"example.com/myapp/features/scoreboard"
 	"example.com/myapp/internal/site"
 	"example.com/myapp/internal/sitetest"
 )
@@ -87,10 +87,8 @@ func TestTeamIsDeletedWithItsRowsAndActors(t *testing.T) {
 	for _, name := range []string{"teams", "memberships", "clients", "deals"} {
 		s.waitForCount(name, 1)
 	}
+	s.WaitUntilDestroyed(scoreboard.Actors, "acme")
 	s.Join("ada", "acme", "owner") // only a test can use the id again
-	for deadline := time.Now().Add(time.Minute); total("acme") != "0" && time.Now().Before(deadline); {
-		time.Sleep(20 * time.Millisecond)
-	}
 	sitetest.Want(t, "total of the deleted team", total("acme"), "0")
 	sitetest.Want(t, "total of the other team", total("beta"), "7")
 }

@@ -20,6 +20,7 @@ type request struct {
 	fields     []string // as typed
 	added      []string // the same for those of later commands; only a record has them
 	under      []name   // of references
+	resource   name     // "" unless the actor belongs to each of its rows; fields then has the condition
 	table      string   // "" unless the table exists; fields then has the names of its columns
 	isActor    bool
 	isAdding   bool // the resource exists, and gets the fields
@@ -73,6 +74,13 @@ func parseArguments(args []string) (request, error) {
 		r.under = append(r.under, reference)
 		return err
 	})
+	flags.Func("for", "", func(typed string) (err error) {
+		if strings.HasPrefix(typed, "--") {
+			return errors.New("it needs the name of a resource, as in --for invoices")
+		}
+		r.resource, err = parseName(typed)
+		return err
+	})
 	isTeams := flags.Bool("teams", false, "")
 	flags.Func("singular", "", func(typed string) (err error) {
 		r.singular, err = parseName(typed)
@@ -100,6 +108,13 @@ func parseArguments(args []string) (request, error) {
 		return r, errors.New(`--add needs a resource and a field, as in "lockstep generate --add invoices phone:string"`)
 	case *isTeams:
 		return r, errors.New("there is no flag --teams: " + howToAddTeams)
+	case r.resource != "" && (!r.isActor || len(words) == 0 || strings.ContainsAny(words[0], ":=")):
+		return r, fmt.Errorf(`--for needs --actor and a name for the workflow, as in "lockstep generate --actor --for %s reminders"`, r.resource)
+	case r.resource != "" && flags.NFlag() > 2:
+		return r, errors.New("--for takes no flag but --actor: the actor of a row has the rights of that row")
+	case r.resource != "" && len(words) > 2:
+		return r, errors.New("--for takes a name and one condition, such as status=unpaid: add further ones to table.RunWhile in the new code")
+	case r.resource != "":
 	case r.table != "" && r.isActor:
 		return r, errors.New("use either --table or --actor: an actor has no table")
 	case r.hasHistory && r.isActor:

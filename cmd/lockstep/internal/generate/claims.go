@@ -27,6 +27,9 @@ type identifier struct{ folder, name string }
 // registrars says what the first text among the arguments of a function names.
 var registrars = map[string]string{
 	"actors.Define":          "the actor type or live query",
+	"actors.CommitAction":    "the commit action",
+	"table.NewUpdate":        "the commit action",
+	"table.NewActor":         "the actor type or live query",
 	"actors.Job":             "the job",
 	"livequery.New":          "the actor type or live query",
 	"table.NewList":          "the actor type or live query",

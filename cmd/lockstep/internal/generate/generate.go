@@ -3,6 +3,7 @@
 //	lockstep generate products name:string price:money category:references
 //	lockstep generate --add products supplier:string
 //	lockstep generate --actor auction
+//	lockstep generate --actor --for invoices reminders status=unpaid
 //
 // It reads the application's Go code and its migrations, without running either. It then renders the files of the folder
 // templates in memory, and compares what they register and use with what the application has. Only then does it write.
@@ -30,11 +31,14 @@ const usage = `usage:
   lockstep generate [FLAGS] PLURAL FIELD:TYPE…   adds a table with a live list, its forms and a test
   lockstep generate --add PLURAL FIELD:TYPE…     adds fields to such a table, and keeps your edits of its code
   lockstep generate [FLAGS] --actor NAME         adds an actor with one message, a live page and a test
+  lockstep generate --actor --for PLURAL NAME [FIELD=VALUE]
+                                                 adds a workflow for each row of a table, while an enum or a bool has that value
   lockstep generate --shared --table TABLE PLURAL [COLUMN…]
                                                  adds the list and the forms for a table that DATABASE_URL already has
 
-example:
+examples:
   lockstep generate products name:string price:money status:enum:draft,active 'notes:text?' category:references
+  lockstep generate --actor --for invoices reminders status=unpaid
 
 types, each optional with ? at its end:
   string  text  email  url  int  float  money  bool  date  datetime  enum:A,B,…  references  references:TABLE
@@ -124,7 +128,9 @@ func (app *application) plan(today fs.FS, request request) (addition, error) {
 
 func (app *application) planFeature(today fs.FS, request request) (addition, error) {
 	plan := planResource
-	if request.isActor {
+	if request.resource != "" {
+		plan = planWorkflow
+	} else if request.isActor {
 		plan = planActor
 	}
 	added, err := plan(app, request)

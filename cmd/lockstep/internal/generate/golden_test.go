@@ -44,7 +44,13 @@ var goldenCommands = map[string]struct {
 		"--add calls name:string:unique number:int:unique fee:money due:date state:enum:open,done next:references:calls? " +
 			"scan:file lines.billed:bool lines.payer:references:customers parts.item:string helpers:tags:users duration:sum:lines.minutes",
 	},
-	"actor": {nil, "--actor auction"},
+	"actor":      {nil, "--actor auction"},
+	"actor-team": {[]string{"--team customers name:string"}, "--team --actor board"},
+	"workflow": {
+		[]string{"--team customers name:string", "--team --page invoices customer:references status:enum:unpaid,paid due:date"},
+		"--actor --for invoices reminders status=unpaid",
+	},
+	"workflow-without-condition": {[]string{"--page tables name:string"}, "--actor --for tables time"},
 }
 
 // After a change of a template, run "go test -run Golden -update", and read the difference before you commit it.

@@ -117,6 +117,9 @@ func (r *resource) Parents() []string {
 	return slices.Concat(r.insertParents(adasParent, foreign, "users"), r.insertParents(bensParent, foreign, "users"))
 }
 
+// AdasParents is Parents for a test that has only ada, and adds no lines.
+func (r *resource) AdasParents() []string { return r.insertParents(adasParent, r.Foreign(), "users") }
+
 // OwnParents returns the statements that give the row NN rows of its own, for its unique references.
 func (r *resource) OwnParents() []string {
 	return r.insertParents(numberedParent, r.Unique())
