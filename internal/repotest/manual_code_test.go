@@ -25,6 +25,7 @@ var starterPages = []string{"docs/guide/tailwind.md", "docs/reference/starter.md
 var generatorPages = []string{
 	"docs/guide/tutorial.md", "docs/guide/teams.md", "docs/guide/related-records.md", "docs/recipes/admin-table.md", "docs/recipes/openid-connect.md",
 	"docs/guide/row-rules.md", "docs/recipes/api-token.md", "docs/recipes/second-factor.md", "docs/reference/resource.md",
+	"docs/guide/row-workflows.md",
 }
 
 // step is a program as the reader has it at the end of a section.
@@ -108,6 +109,11 @@ func TestManualShowsCompiledCode(t *testing.T) {
 		}
 	}
 	add(textsOf(t, ".go", ".templ"))
+	for _, name := range generatorPages { // the tests of cmd/lockstep compile their whole files
+		for _, block := range manualtest.Blocks(pages[name]) {
+			add(map[string]string{block.File: block.Code})
+		}
+	}
 	for name := range pages {
 		t.Run(name, func(t *testing.T) {
 			for _, s := range stepsOf(t, pages, name) {
