@@ -70,7 +70,7 @@ func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(co
 var revisions = []string{
 	"f72e9da8e27d", "9dd403a0bad6", "5693d008f954", "b0bd11bba323", "957f7b537113", "01e69f343b20", "17683700330f", "5dc849c04da6",
 	"eee4006f7f2c", "5dde609b452c", "99138fd284f2", "1c76cfb1bc2c", "86b46fdec3fc", "f14ee365eac3", "6618fff6c726", "ba01157f15e0",
-	"89dc1742cb82", "58e76fffe34e", "f031ee3eca16", "06327d81570c", "abef0b63662d", "32cacbd5107d",
+	"89dc1742cb82", "58e76fffe34e", "f031ee3eca16", "06327d81570c", "abef0b63662d", "a9b33919fcd1",
 }
 
 func TestChangedStarterHasANewRevision(t *testing.T) {
@@ -107,7 +107,7 @@ func TestMigrationsStayAndNewOnesHaveTimes(t *testing.T) {
 		"20270104000000_password_failures.sql": "aef67199a4ef", "20270105020000_history.sql": "16491627c7e7",
 		"20270105020100_team_history.sql": "0305fe33c368", "20270105020200_team_roles.sql": "d714aa9d9eb5",
 		"20270105030000_csv_import_parts.sql": "68d56c16e67d", "20270105190000_account_settings.sql": "088456c2811f",
-		"20270109124500_undelivered_invitations.sql": "c71817bf3f13",
+		"20270109124500_undelivered_invitations.sql": "c71817bf3f13", "20270110000000_row_runs.sql": "2dd0b20f7ba8",
 	}
 	found := map[string]string{}
 	for name, content := range joinAll(t).Files {
