@@ -186,19 +186,6 @@ func (rt engine) TellManyCall(ctx context.Context, calls []actors.Call) ([]actor
 	return rt.tellAll(ctx, calls), nil
 }
 
-// tellAllInTx stores messages in a transaction. A conflict, such as a deadlock, fails the whole call: the database may have rolled the
-// transaction back, and would then commit each further message at once.
-func (rt engine) tellAllInTx(ctx context.Context, tx actors.Tx, calls []actors.Call) ([]actors.Told, error) {
-	told := make([]actors.Told, len(calls))
-	for n, c := range calls {
-		told[n].Message, told[n].Err = rt.TellTxCall(ctx, tx, c)
-		if errors.Is(told[n].Err, store.ErrTransient) {
-			return nil, told[n].Err
-		}
-	}
-	return told, nil
-}
-
 // tellAll stores messages. They are submitted together, so they need as few flushes as possible.
 func (rt *Runtime) tellAll(ctx context.Context, calls []actors.Call) []actors.Told {
 	ctx, cancel := rt.withDeadline(ctx)
@@ -436,37 +423,6 @@ func (rt engine) WaitCall(ctx context.Context, ref actors.MessageRef) (json.RawM
 		}
 	}
 	return rt.wait(ctx, caller, ref, time.Now())
-}
-
-// TellTxCall implements actors.Client.
-func (rt engine) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (actors.MessageRef, error) {
-	if rt.closed.Load() {
-		return actors.MessageRef{}, actors.ErrClosed
-	}
-	if untyped.InTurn(ctx) {
-		return actors.MessageRef{}, actors.ErrCallCycle
-	}
-	e, err := rt.message(ctx, c)
-	if err != nil {
-		return actors.MessageRef{}, err
-	}
-	ctx, span := rt.beginCall(ctx, "tell", c, &e.Message)
-	if err = rt.store.EnqueueTx(ctx, tx, e); err != nil {
-		err = fmt.Errorf("enqueue in transaction: %w", err)
-		rt.emit.CallEnded(span, &e.Message, err)
-		return actors.MessageRef{}, err
-	}
-	err = enqueueError(e)
-	rt.emit.CallEnded(span, &e.Message, err)
-	if err == nil && e.Outcome == store.Missing {
-		return actors.MessageRef{}, nil
-	}
-	rt.emit.MessageStoredTx(ctx, e, err)
-	if err == nil {
-		untyped.AfterTransaction(ctx, c.Type, func() { rt.Announce(actors.MessageRef{Type: c.Type}) })
-	}
-	rt.tasks.PollForAWhile()
-	return callers.RefOf(&e.Message), err
 }
 
 // Announce notifies the workers about messages that TellTx stored. Call it after their transaction was committed. Otherwise the messages

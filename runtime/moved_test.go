@@ -159,8 +159,8 @@ func (m *moved) DestroyTx(ctx context.Context, tx actors.Tx, k store.Key) (store
 	return m.at().DestroyTx(ctx, tx, k)
 }
 
-func (m *moved) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
-	return m.at().EnqueueTx(ctx, tx, e)
+func (m *moved) EnqueueTx(ctx context.Context, tx actors.Tx, all ...*store.Enqueue) error {
+	return m.at().EnqueueTx(ctx, tx, all...)
 }
 
 func (m *moved) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {

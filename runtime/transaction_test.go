@@ -180,7 +180,7 @@ type deadlockingStore struct {
 	enqueues int
 }
 
-func (s *deadlockingStore) EnqueueTx(context.Context, actors.Tx, *store.Enqueue) error {
+func (s *deadlockingStore) EnqueueTx(context.Context, actors.Tx, ...*store.Enqueue) error {
 	s.enqueues++
 	return store.ErrTransient
 }

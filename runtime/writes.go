@@ -1,6 +1,7 @@
 package runtime
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -13,6 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/internal/untyped"
 	"github.com/lockstep-go/lockstep/internal/writeclient"
+	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 )
 
@@ -94,6 +96,69 @@ func (h actionHost) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueu
 		return err
 	}
 	return enqueueError(e)
+}
+
+// TellTxCall implements actors.Client.
+func (rt engine) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) (actors.MessageRef, error) {
+	told, err := rt.tellAllInTx(ctx, tx, []actors.Call{c})
+	if err != nil {
+		return actors.MessageRef{}, err
+	}
+	return told[0].Message, told[0].Err
+}
+
+// tellAllInTx stores messages in a transaction. An error of the database fails the whole call, because it may have rolled the transaction back.
+func (rt *Runtime) tellAllInTx(ctx context.Context, tx actors.Tx, calls []actors.Call) (_ []actors.Told, err error) {
+	if rt.closed.Load() {
+		return nil, actors.ErrClosed
+	}
+	if untyped.InTurn(ctx) {
+		return nil, actors.ErrCallCycle
+	}
+	told := make([]actors.Told, len(calls))
+	var enqueues []*store.Enqueue
+	var ends []func()
+	for n, c := range calls {
+		e, refusal := rt.message(ctx, c)
+		if told[n].Err = refusal; refusal != nil {
+			continue
+		}
+		ctx, span := rt.beginCall(ctx, "tell", c, &e.Message)
+		enqueues, ends = append(enqueues, e), append(ends, func() {
+			if err == nil {
+				told[n] = rt.storedInTx(ctx, e)
+			}
+			rt.emit.CallEnded(span, &e.Message, cmp.Or(err, told[n].Err))
+		})
+	}
+	for some := range slices.Chunk(enqueues, maxEnqueues) {
+		if err = rt.store.EnqueueTx(ctx, tx, some...); err != nil {
+			err = fmt.Errorf("enqueue in transaction: %w", err)
+			break
+		}
+	}
+	for _, end := range ends {
+		end()
+	}
+	return told, err
+}
+
+// maxEnqueues limits the messages of one statement, as in a flush.
+const maxEnqueues = 256
+
+// storedInTx reports what has become of a message in a transaction.
+func (rt *Runtime) storedInTx(ctx context.Context, e *store.Enqueue) actors.Told {
+	err := enqueueError(e)
+	if err == nil && e.Outcome == store.Missing {
+		return actors.Told{}
+	}
+	rt.emit.MessageStoredTx(ctx, e, err)
+	message := callers.RefOf(&e.Message)
+	if err == nil {
+		untyped.AfterTransaction(ctx, message.Type, func() { rt.Announce(message) })
+	}
+	rt.tasks.PollForAWhile()
+	return actors.Told{Message: message, Err: err}
 }
 
 // destroyInTx removes an actor with a transaction, and reports whether it existed.

@@ -212,6 +212,19 @@ type Enqueue struct {
 	Err     error         // for Refused
 }
 
+// WithoutClaims removes the claims of enqueues until restore is called.
+func WithoutClaims(all []*Enqueue) (restore func()) {
+	claims := make([]*Claim, len(all))
+	for i, e := range all {
+		claims[i], e.Claim = e.Claim, nil
+	}
+	return func() {
+		for i, e := range all {
+			e.Claim = claims[i]
+		}
+	}
+}
+
 // Commit ends one turn in success or rejection (G7, G12).
 type Commit struct {
 	Fence    Fence
@@ -450,8 +463,8 @@ type Store interface {
 	// an outcome. Flush returns only errors that it cannot attribute to one item.
 	Flush(ctx context.Context, f *Flush) error
 
-	// EnqueueTx enqueues one message in an application's transaction, without a claim. It implements TellTx.
-	EnqueueTx(ctx context.Context, tx actors.Tx, e *Enqueue) error
+	// EnqueueTx enqueues messages in an application's transaction, in their order. It claims none. After an error, some may be stored.
+	EnqueueTx(ctx context.Context, tx actors.Tx, all ...*Enqueue) error
 
 	// Snapshots reads the committed state of each actor, in the order of keys and in one round trip for up to 1,000 of them.
 	// The snapshot of a missing actor is zero.

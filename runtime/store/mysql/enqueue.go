@@ -32,9 +32,9 @@ var (
 	messageCommittedByKey = declare("MessageCommittedByKey")
 )
 
-// EnqueueTx stores a message inside an application's transaction. It returns actors.ErrForeignTransaction for a transaction on
+// EnqueueTx stores messages inside an application's transaction. It returns actors.ErrForeignTransaction for a transaction on
 // another database. An error that wraps store.ErrTransient may mean that the server has rolled back the transaction.
-func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, all ...*store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -42,19 +42,21 @@ func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) 
 	if s.closed.Load() {
 		return errClosed
 	}
-	w := newWork(&session{store: s, q: t.tx, ctx: ctx})
-	w.waits = true
-	r, err := w.checkDatabase()
-	if err != nil {
-		return err
+	for _, e := range all {
+		w := newWork(&session{store: s, q: t.tx, ctx: ctx})
+		w.waits = true
+		r, err := w.checkDatabase()
+		if err != nil {
+			return err
+		}
+		unclaimed := *e
+		unclaimed.Claim = nil
+		if err := w.withTexts(r, func() error { return w.join(&unclaimed) }); err != nil {
+			return translate("enqueue in a transaction", err)
+		}
+		unclaimed.Claim = e.Claim
+		*e = unclaimed
 	}
-	unclaimed := *e
-	unclaimed.Claim = nil
-	if err := w.withTexts(r, func() error { return w.join(&unclaimed) }); err != nil {
-		return translate("enqueue in a transaction", err)
-	}
-	unclaimed.Claim = e.Claim
-	*e = unclaimed
 	return nil
 }
 

@@ -35,10 +35,10 @@ func (t transaction) Lend(ctx context.Context, asSQL bool, f func(tx any) error)
 // actor is busy for other transactions. Other actors are not affected.
 func Tx(tx pgx.Tx) actors.Tx { return transaction{tx: tx} }
 
-// EnqueueTx stores a message inside an application's transaction. It waits for any transaction that has locked the actor. The
+// EnqueueTx stores messages inside an application's transaction. It waits for any transaction that has locked an actor. The
 // error is actors.ErrForeignTransaction for a transaction of another database. Whatever the error, the transaction can
 // continue, unless its connection broke.
-func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, all ...*store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -48,7 +48,7 @@ func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) 
 	}
 	var err error
 	for range 4 {
-		if err = s.enqueueTx(ctx, t.tx, e); err == nil || !s.raced(err) {
+		if err = s.enqueueTx(ctx, t.tx, all); err == nil || !s.raced(err) {
 			break
 		}
 	}
@@ -64,22 +64,22 @@ func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) 
 	return translate("enqueue in a transaction", t.edit.noteError("", err))
 }
 
-func (s *engine) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {
-	claim := e.Claim
-	e.Claim = nil
-	defer func() { e.Claim = claim }()
+func (s *engine) enqueueTx(ctx context.Context, tx pgx.Tx, all []*store.Enqueue) error {
+	defer store.WithoutClaims(all)()
 	return s.joinTx(ctx, tx, func(w *work) error {
 		database := ""
 		w.query(databaseRead, func(rows pgx.Rows) error { return rows.Scan(&database) })
-		w.load(&store.Flush{Enqueues: []*store.Enqueue{e}}, lockWait)
+		w.load(&store.Flush{Enqueues: all}, lockWait)
 		if err := w.sync(); err != nil {
 			return err
 		}
 		if database != s.database {
 			return actors.ErrForeignTransaction
 		}
-		if err := w.Enqueue(e); err != nil {
-			return err
+		for _, e := range all {
+			if err := w.Enqueue(e); err != nil {
+				return err
+			}
 		}
 		w.save()
 		return w.sync()

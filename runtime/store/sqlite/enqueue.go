@@ -26,9 +26,9 @@ func (t transaction) Lend(_ context.Context, _ bool, f func(tx any) error) error
 // wait until it ends.
 func Tx(tx *sql.Tx) actors.Tx { return transaction{tx} }
 
-// EnqueueTx stores a message inside an application's transaction. The error is actors.ErrForeignTransaction for one
+// EnqueueTx stores messages inside an application's transaction. The error is actors.ErrForeignTransaction for one
 // of another database, and *NotImmediate for one that cannot write at once.
-func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
+func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, all ...*store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
@@ -39,10 +39,8 @@ func (s *engine) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) 
 		return err
 	}
 	w.Now = s.now()
-	claim := e.Claim
-	e.Claim = nil
-	defer func() { e.Claim = claim }()
-	err := w.flush(&store.Flush{Enqueues: []*store.Enqueue{e}})
+	defer store.WithoutClaims(all)()
+	err := w.flush(&store.Flush{Enqueues: all})
 	if err != nil {
 		w.Revert()
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/sqldialect"
 	"github.com/lockstep-go/lockstep/table/internal/csvfile"
+	"github.com/lockstep-go/lockstep/table/internal/rows"
 )
 
 // batchTime ends a transaction that writes rows. On SQLite, other writers wait for it and for its commit.
@@ -49,10 +50,16 @@ func (r run) inBatches(ctx context.Context, end int, after State, work func(cont
 		var committed Import
 		err := r.writeAtStep(ctx, r.imp, func(ctx context.Context, tx *sql.Tx) error {
 			b := &batch{tx: tx, next: r.imp, targets: targets{}}
-			for start := time.Now(); b.next.Position == r.imp.Position || b.next.Position < end && r.mayContinue(start); {
-				if err := work(ctx, b); err != nil {
-					return err
+			err := rows.InBulk(ctx, tx, func(ctx context.Context) error {
+				for start := time.Now(); b.next.Position == r.imp.Position || b.next.Position < end && r.mayContinue(start); {
+					if err := work(ctx, b); err != nil {
+						return err
+					}
 				}
+				return nil
+			})
+			if err != nil {
+				return err
 			}
 			if err := r.saveLists(ctx, b); err != nil {
 				return err

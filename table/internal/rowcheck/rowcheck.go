@@ -145,7 +145,7 @@ func (e *Engine) cancel(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id s
 
 func (e *Engine) destroy(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
 	return unlessBack(ctx, tx, a, id, rows.Gone, func() error {
-		return errors.Join(a.EndPeriod(ctx, tx, id), e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}))
+		return errors.Join(a.EndPeriods(ctx, tx, id), e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}))
 	})
 }
 
@@ -210,7 +210,7 @@ func follow(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error
 	if err != nil || row == nil {
 		return err
 	}
-	return a.Follow(ctx, tx, id, a.Meets(row), actors.LowPriority())
+	return a.Follow(ctx, tx, []any{row}, actors.LowPriority())
 }
 
 // inCommits calls act for each id, in short transactions.

@@ -3,6 +3,7 @@ package rows
 // This file notifies the actors of rows about writes, and finds the row of an actor. Such an actor has the id of its row, and no scope.
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -46,28 +47,45 @@ func (a *ActorType) Meets(row any) bool {
 
 func (a *ActorType) address(id string) actors.Address { return actors.Address{Type: a.Name, ID: id} }
 
-// notify sends a notice to the actor of a row, with the transaction of ctx.
-func (a *ActorType) notify(ctx context.Context, id string, notice untyped.RowNotice, options ...actors.CallOption) error {
-	if err := actors.CheckID(id); err != nil { // the key of an existing table
-		slog.ErrorContext(ctx, "a row has no actor, because its id is too long for one", "table", a.Table.def.Name, "type", a.Name, "error", err)
+// notify sends notices with the transaction of ctx.
+func (a *ActorType) notify(ctx context.Context, notices []actors.Call, options ...actors.CallOption) error {
+	var calls []actors.Call
+	for _, call := range notices {
+		if err := actors.CheckID(call.ID); err != nil { // the key of an existing table
+			slog.ErrorContext(ctx, "a row has no actor, because its id is too long for one", "table", a.Table.def.Name, "type", a.Name, "error", err)
+			continue
+		}
+		for _, option := range options {
+			option(&call)
+		}
+		calls = append(calls, call)
+	}
+	if len(calls) == 0 {
 		return nil
 	}
-	call := notice.Call(a.address(id))
-	for _, option := range options {
-		option(&call)
+	told, err := writeclient.Of(ctx).TellManyCall(ctx, calls)
+	for _, one := range told {
+		err = cmp.Or(err, one.Err)
 	}
-	if _, err := writeclient.Of(ctx).TellCall(ctx, call); err != nil {
+	if err != nil {
 		return fmt.Errorf("notify the actor %s of a row of %s: %w", a.Name, a.Table.def.Name, err)
 	}
 	return nil
 }
 
-// End cancels the run and the reminders of an actor whose row is gone.
-func (a *ActorType) End(ctx context.Context, tx *sql.Tx, id string) error {
-	if err := a.EndPeriod(ctx, tx, id); err != nil {
+// End cancels the runs and the reminders of actors whose rows are gone.
+func (a *ActorType) End(ctx context.Context, tx *sql.Tx, ids ...string) error {
+	if err := a.EndPeriods(ctx, tx, ids...); err != nil {
 		return err
 	}
-	return a.notify(ctx, id, untyped.RowNotice{Change: untyped.RowDeleted})
+	notices := make([]actors.Call, len(ids))
+	for i, id := range ids {
+		notices[i] = untyped.RowNotice{Change: untyped.RowDeleted}.Call(a.address(id))
+	}
+	if ctx.Value(writtenKey{}) != nil { // as in the undo of an import
+		return a.notify(ctx, notices, actors.LowPriority())
+	}
+	return a.notify(ctx, notices)
 }
 
 // notifyActors runs after a row was stored. Of writes that hooks nest for one row, only the outermost counts.
@@ -81,23 +99,58 @@ func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
 			if _, err := writeclient.ForHook(ctx).DestroyCall(ctx, a.Name, w.id); err != nil {
 				return err
 			}
-			if err := a.EndPeriod(ctx, tx, w.id); err != nil {
+			if err := a.EndPeriods(ctx, tx, w.id); err != nil {
 				return err
 			}
 		}
 	}
-	if !t.hasConditions() {
+	return w.all.followWritten(ctx, tx, []string{w.id})
+}
+
+// followWritten compares rows that the transaction has written with the conditions. It reads them, because the database knows their
+// defaults, sums and expressions.
+func (r *Rows) followWritten(ctx context.Context, tx *sql.Tx, ids []string, options ...actors.CallOption) error {
+	if !r.hasConditions() {
 		return nil
 	}
-	var after any // the database knows the defaults, the sums and the expressions
-	if err := w.all.EachAmong(ctx, tx, []string{w.id}, func(_ string, row any) { after = row }); err != nil || after == nil {
+	if later, ok := ctx.Value(writtenKey{}).(written); ok {
+		key := scopeOfTable{r.Table, r.scope}
+		later[key] = append(later[key], ids...)
+		return nil
+	}
+	var stored []any
+	if err := r.EachAmong(ctx, tx, ids, func(_ string, row any) { stored = append(stored, row) }); err != nil {
 		return err
 	}
-	for _, a := range t.actorTypes {
-		if a.Condition == nil {
-			continue
+	for _, a := range r.actorTypes {
+		if a.Condition != nil {
+			if err := a.Follow(ctx, tx, stored, options...); err != nil {
+				return err
+			}
 		}
-		if err := a.Follow(ctx, tx, w.id, a.Meets(after)); err != nil {
+	}
+	return nil
+}
+
+// written has the ids of the rows that InBulk has yet to follow. A savepoint may have undone their writes.
+type written map[scopeOfTable][]string
+
+type (
+	writtenKey   struct{}
+	scopeOfTable struct {
+		table *Table
+		scope string
+	}
+)
+
+// InBulk calls work, which writes many rows, and then starts and cancels their runs with few statements. Those wait behind all other messages.
+func InBulk(ctx context.Context, tx *sql.Tx, work func(context.Context) error) error {
+	all := written{}
+	if err := work(context.WithValue(ctx, writtenKey{}, all)); err != nil {
+		return err
+	}
+	for of, ids := range all {
+		if err := of.table.In(of.scope).followWritten(ctx, tx, slices.Compact(slices.Sorted(slices.Values(ids))), actors.LowPriority()); err != nil {
 			return err
 		}
 	}
@@ -107,10 +160,8 @@ func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
 // notifyDeleted runs after rows were deleted.
 func (t *Table) notifyDeleted(ctx context.Context, tx *sql.Tx, ids []string) error {
 	for _, a := range t.actorTypes {
-		for _, id := range ids {
-			if err := a.End(ctx, tx, id); err != nil {
-				return err
-			}
+		if err := a.End(ctx, tx, ids...); err != nil {
+			return err
 		}
 	}
 	return nil

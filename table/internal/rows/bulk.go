@@ -96,9 +96,9 @@ func (r *Rows) ScanAmong(ctx context.Context, db statement.Querier, ids []string
 	return nil
 }
 
-// CanInsertAll reports whether InsertAll is allowed. A hook, a history, a condition and the actors of reused keys each need the rows one by one.
+// CanInsertAll reports whether InsertAll is allowed. A hook, a history and the actors of reused keys each need the rows one by one.
 func (r *Rows) CanInsertAll() bool {
-	return !r.isObserved() && !r.lacksScope() && (len(r.actorTypes) == 0 || !r.IsExisting())
+	return !r.def.History && r.hooks.Load() == nil && !r.lacksScope() && (len(r.actorTypes) == 0 || !r.IsExisting())
 }
 
 // InsertAll stores rows without files and lines, and returns their ids. Its error does not say which row was refused.
@@ -110,7 +110,11 @@ func (r *Rows) InsertAll(ctx context.Context, tx *sql.Tx, rows []any) ([]string,
 	if all.IsExisting() {
 		return all.insertEach(ctx, tx, rows)
 	}
-	return all.insertTogether(ctx, tx, rows)
+	ids, err := all.insertTogether(ctx, tx, rows)
+	if err != nil {
+		return nil, err
+	}
+	return ids, all.followWritten(ctx, tx, ids)
 }
 
 // checkAllReferences is checkReferences with one statement for each column. It adds the references that it has found to a set.

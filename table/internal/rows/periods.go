@@ -27,10 +27,8 @@ func (p Period) IsMet() bool { return p.ID != "" && !p.HasLeft }
 
 // PeriodsOf returns the periods of those rows that have one.
 func (a *ActorType) PeriodsOf(ctx context.Context, db statement.Querier, ids ...string) (map[string]Period, error) {
-	q := statement.Query{Select: "row_id, period, has_left", From: "row_runs"}
-	q.Where("actor_type = ? AND row_id IN "+q.BindIDs(0, ids...), a.Name)
 	periods := map[string]Period{}
-	err := q.Each(ctx, db, "", func(result *sql.Rows) error {
+	err := a.periodsAmong(ids).Each(ctx, db, "", func(result *sql.Rows) error {
 		var id string
 		var p Period
 		err := result.Scan(&id, &p.ID, &p.HasLeft)
@@ -40,44 +38,64 @@ func (a *ActorType) PeriodsOf(ctx context.Context, db statement.Querier, ids ...
 	return periods, a.explain(err)
 }
 
-// Follow begins or ends the period of a locked row, unless that is as it should be. The options are for the notice.
-func (a *ActorType) Follow(ctx context.Context, tx *sql.Tx, id string, meets bool, options ...actors.CallOption) error {
-	if action := untyped.AttemptIn(ctx); action != nil && action.Step != nil && action.Actor == a.address(id) {
-		const mark = `UPDATE row_runs SET has_left = $4 WHERE actor_type = $1 AND row_id = $2 AND period = $3`
-		if isOwn, err := a.changePeriod(ctx, tx, mark, id, action.Step.Period, !meets); isOwn || err != nil {
-			return err
-		}
+// Follow begins and ends the periods of locked rows, unless those are as they should be. The options are for the notices.
+func (a *ActorType) Follow(ctx context.Context, tx *sql.Tx, locked []any, options ...actors.CallOption) error {
+	ids := make([]string, len(locked))
+	for i, row := range locked {
+		ids[i] = a.Table.IDOf(row)
 	}
-	if !meets {
-		hasEnded, err := a.changePeriod(ctx, tx, `DELETE FROM row_runs WHERE actor_type = $1 AND row_id = $2 AND NOT has_left`, id)
-		if !hasEnded {
-			return err
-		}
-		return a.notify(ctx, id, untyped.RowNotice{Change: untyped.RowLeft}, options...)
-	}
-	const begin = `
-		INSERT INTO row_runs (actor_type, row_id, period, has_left) VALUES ($1, $2, $3, FALSE)
-		ON CONFLICT (actor_type, row_id) DO UPDATE SET period = excluded.period, has_left = FALSE WHERE row_runs.has_left`
-	period := rand.Text()
-	if hasBegun, err := a.changePeriod(ctx, tx, begin, id, period); !hasBegun {
+	periods, err := a.PeriodsOf(ctx, tx, ids...)
+	if err != nil {
 		return err
 	}
-	return a.notify(ctx, id, untyped.RowNotice{Change: untyped.RowMet, Period: period}, options...)
+	var stored [][]any
+	var ended []string
+	var notices []actors.Call
+	for i, id := range ids {
+		switch p, meets := periods[id], a.Meets(locked[i]); {
+		case meets == p.IsMet():
+		case a.isOwnStep(ctx, id, p):
+			stored = append(stored, []any{a.Name, id, p.ID, !meets})
+		case meets:
+			period := rand.Text()
+			stored = append(stored, []any{a.Name, id, period, false})
+			notices = append(notices, untyped.RowNotice{Change: untyped.RowMet, Period: period}.Call(a.address(id)))
+		default:
+			ended = append(ended, id)
+			notices = append(notices, untyped.RowNotice{Change: untyped.RowLeft}.Call(a.address(id)))
+		}
+	}
+	const replace = ` ON CONFLICT (actor_type, row_id) DO UPDATE SET period = excluded.period, has_left = excluded.has_left`
+	if err := statement.WriteLists(ctx, tx, `INSERT INTO row_runs (actor_type, row_id, period, has_left) VALUES `, replace, stored); err != nil {
+		return a.explain(err)
+	}
+	if err := a.EndPeriods(ctx, tx, ended...); err != nil {
+		return err
+	}
+	return a.notify(ctx, notices, options...)
 }
 
-// EndPeriod removes the period of a row that is gone. It notifies no actor.
-func (a *ActorType) EndPeriod(ctx context.Context, tx *sql.Tx, id string) error {
-	if a.Condition == nil {
+// isOwnStep reports whether ctx is that of a step of the run which has the period of a row.
+func (a *ActorType) isOwnStep(ctx context.Context, id string, p Period) bool {
+	action := untyped.AttemptIn(ctx)
+	return action != nil && action.Actor == a.address(id) && action.Step != nil && p.ID != "" && action.Step.Period == p.ID
+}
+
+// EndPeriods removes the periods of rows. It notifies no actor.
+func (a *ActorType) EndPeriods(ctx context.Context, tx *sql.Tx, ids ...string) error {
+	if a.Condition == nil || len(ids) == 0 {
 		return nil
 	}
-	_, err := a.changePeriod(ctx, tx, `DELETE FROM row_runs WHERE actor_type = $1 AND row_id = $2`, id)
-	return err
+	q := a.periodsAmong(ids)
+	_, err := statement.Write(ctx, tx, "DELETE FROM row_runs WHERE "+q.Condition(), q.Args)
+	return a.explain(err)
 }
 
-// changePeriod runs a statement whose first parameters are the actor's type and id. It reports whether that has changed an entry.
-func (a *ActorType) changePeriod(ctx context.Context, tx *sql.Tx, text, id string, more ...any) (bool, error) {
-	count, err := statement.Write(ctx, tx, text, append([]any{a.Name, id}, more...))
-	return count > 0 && err == nil, a.explain(err)
+func (a *ActorType) periodsAmong(ids []string) statement.Query {
+	q := statement.Query{Select: "row_id, period, has_left", From: "row_runs"}
+	q.Where("row_id IN " + q.BindIDs(0, ids...))
+	q.Where("actor_type = ?", a.Name)
+	return q
 }
 
 func (a *ActorType) explain(err error) error {
