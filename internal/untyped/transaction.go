@@ -34,6 +34,14 @@ func LendSQL(ctx context.Context, tx Tx, f func(tx *sql.Tx) error) error {
 	return Lend(ctx, tx, reflect.TypeFor[*sql.Tx](), func(tx any) error { return f(tx.(*sql.Tx)) })
 }
 
+// Exec runs a statement without arguments in a transaction.
+func Exec(ctx context.Context, tx Tx, statement string) error {
+	return LendSQL(ctx, tx, func(tx *sql.Tx) error {
+		_, err := tx.ExecContext(ctx, statement)
+		return err
+	})
+}
+
 type transactionKey struct{}
 
 // WithTransaction returns the ctx for a function to which a store hands a transaction. A call with it joins that transaction, or fails if

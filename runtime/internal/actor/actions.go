@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -115,13 +114,7 @@ func (c withUser) Value(key any) any {
 
 // runStep runs an action, and stores the message with its outcome for the run. The savepoint lets the turn commit without a step that was refused.
 func (a *Actions) runStep(ctx context.Context, tx actors.Tx, at *untyped.CommitAttempt) error {
-	exec := func(statement string) error {
-		return untyped.LendSQL(ctx, tx, func(tx *sql.Tx) error {
-			_, err := tx.ExecContext(ctx, statement)
-			return err
-		})
-	}
-	if err := exec("SAVEPOINT lockstep_step"); err != nil {
+	if err := untyped.Exec(ctx, tx, "SAVEPOINT lockstep_step"); err != nil {
 		return err
 	}
 	result, err := a.cfg.Program.Actions[at.Name].Perform(ctx, tx, at)
@@ -132,10 +125,10 @@ func (a *Actions) runStep(ctx context.Context, tx actors.Tx, at *untyped.CommitA
 		outcome.Result, err = document.Encode("result", result, a.cfg.ResultBytes)
 	case isRejected:
 		outcome.Code, outcome.Message, outcome.Details = rejected.Code, rejected.Message, rejected.Details
-		err = exec("ROLLBACK TO SAVEPOINT lockstep_step")
+		err = untyped.Exec(ctx, tx, "ROLLBACK TO SAVEPOINT lockstep_step")
 	case errors.Is(err, actors.ErrCancelled):
 		outcome.Code = untyped.CodeCancelled
-		err = exec("ROLLBACK TO SAVEPOINT lockstep_step")
+		err = untyped.Exec(ctx, tx, "ROLLBACK TO SAVEPOINT lockstep_step")
 	}
 	if err != nil {
 		return err
