@@ -97,7 +97,7 @@ func TestRejectionIsDroppedOnlyIfNoCallerReceivesIt(t *testing.T) {
 		rt := start(t, openStore(t), cfg)
 
 		_, err := asked.Ask(t.Context(), rt, typ.Ref("a"), "x")
-		as[*actors.Rejected](t, err)
+		_ = as[*actors.Rejected](t, err)
 		if _, err := stage.Tell(t.Context(), rt, typ.Ref("a"), "x"); err != nil {
 			t.Fatal(err)
 		}

@@ -259,7 +259,7 @@ func TestActorCannotDestroyItselfInItsCommit(t *testing.T) {
 			return err
 		}
 		_, err := s.write.Ask(t.Context(), rt, s.Ref("a"), "second")
-		as[*actors.MessageFailed](t, err)
+		_ = as[*actors.MessageFailed](t, err)
 		letters, err := db.DeadLetters(t.Context(), 10)
 		if err != nil || len(letters) != 1 || letters[0].Message.Attempts != 1 || !strings.Contains(letters[0].ErrorText, "enqueue a job") {
 			t.Errorf("dead letters: %+v, %v", letters, err)

@@ -60,7 +60,7 @@ func sendersOfRow(o *rowOwner, message string, may scopeRule) actors.Rule {
 //
 // A run that has ended starts again only after its row has left the condition and met it again. If the earlier run is still unfinished
 // then, its compensations end first. What the run's own steps change neither cancels nor restarts it, unless they delete the row. An error
-// before the first wait ends the run as a later one does.
+// before the first wait ends the run as a later one does. If that error is a rejection, operators see it as message.dropped.
 //
 // The condition gets the stored row without its lines. Let it depend only on that row's own columns: no write reports the time, or a change
 // of another table.

@@ -4,11 +4,13 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table"
 )
 
@@ -107,6 +109,21 @@ func TestActorWhoseStartPanicsEndsWithItsTeam(t *testing.T) {
 		w.setStatus("roof", "open")
 		w.waitForCount("lockstep_messages WHERE operation = '$row' AND attempts > 0", 1)
 		w.wantNoActorAfterPurge()
+	})
+}
+
+func TestOperatorsSeeTheRefusedStepThatHasEndedARun(t *testing.T) {
+	watchBuild{flow: func(w *watches, _ *watch, run *actors.Run[watch]) error {
+		return errorOf(w.edit.Call(run, "refuse"))
+	}}.run(t, func(t *testing.T, w *watches) {
+		w.setStatus("roof", "open")
+		waitUntil(t, "the overview names the run", func() bool {
+			problems, err := w.rt.Admin().Problems(actors.AsServer(t.Context()))
+			must(t, err)
+			return slices.ContainsFunc(problems, func(p runtime.Problem) bool {
+				return p.Kind == runtime.ProblemDroppedMessages && p.ActorID+" "+p.Name+" "+p.ErrorKind == "roof follow refused"
+			})
+		})
 	})
 }
 

@@ -224,7 +224,8 @@ type Change struct {
 	RunFailure telemetry.Failure // that ended it
 	Parent     actors.Address    // whose run has called this one, while it is unfinished; otherwise zero
 
-	IsRunAbandoned bool // see untyped.RunTurn.IsAbandoned
+	IsRunAbandoned  bool             // see untyped.RunTurn.IsAbandoned
+	RowRunRejection *actors.Rejected // that has ended a run which the actor's row has started, or nil
 
 	encoded  json.RawMessage
 	values   map[string]json.RawMessage
@@ -306,6 +307,9 @@ func (a *Actor) success(t *store.Turn, o *untyped.Operation, x *untyped.Executio
 		}
 		change.RunTurns, change.RunFailure = x.RunTurn.Turns, telemetry.FailureOf(x.RunTurn.Err)
 		change.Parent, change.IsRunAbandoned = x.RunTurn.Parent(), x.RunTurn.IsAbandoned
+		if a.def.Row != nil && a.def.Row.Workflow == c.Run.Workflow && c.Run.Status == actors.RunFailed {
+			change.RowRunRejection, _ = errors.AsType[*actors.Rejected](x.RunTurn.Err)
+		}
 		for _, e := range x.CancelledEffects {
 			m := store.Message{ID: ids.New(), Operation: e.Message.Operation, Arguments: e.Message.Arguments, MaxAttempts: a.cfg.Attempts}
 			c.CancelledEffects = append(c.CancelledEffects, &store.EffectOutcome{

@@ -12,6 +12,11 @@ func (r *Runner) warnOperators(act *activation, t *store.Turn, c *store.Commit, 
 	if rejected, ok := change.Result.Err.(*actors.Rejected); ok && !act.senderGetsRejection(&t.Message) {
 		r.Emit.MessageDropped(act.ctx, &t.Message, rejected.Code)
 	}
+	if rejected := change.RowRunRejection; rejected != nil { // a row waits for no result
+		asStart := t.Message
+		asStart.Operation = c.Run.Workflow
+		r.Emit.MessageDropped(act.ctx, &asStart, rejected.Code)
+	}
 	if change.IsRunAbandoned && c.Run.Status == actors.RunCancelled {
 		r.Emit.RunAbandoned(act.ctx, &t.Message, c.Run)
 	}
