@@ -310,6 +310,8 @@ func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.Me
 		if !rt.tasks.Running() {
 			pause = min(pause, 5*time.Millisecond<<min(tries, 8))
 			rt.runWithoutWorkers(caller, m, tries)
+		} else if instance := rt.callers.Instance(caller); instance != "" && rt.rowType(m.Type) != nil {
+			rt.claimer.RunUntil(instance, m) // the start of its run may be the last of thousands that an import has left
 		}
 		timer := time.NewTimer(pause)
 		select {

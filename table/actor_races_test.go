@@ -133,9 +133,8 @@ func (w *watches) wantNoActorAfterPurge() {
 	must(w.t, w.purge("acme"))
 	waitUntil(w.t, "the team has no actor", func() bool {
 		w.check()
-		return w.count("lockstep_instances WHERE actor_type = 'watch'") == 0
+		return w.count("lockstep_instances WHERE actor_type = 'watch'")+w.count("row_runs") == 0
 	})
-	want(w.t, "periods", w.count("row_runs"), 0)
 }
 
 func TestPausedActorEndsWithItsTeam(t *testing.T) {

@@ -67,9 +67,10 @@ func (o *rowOwner) update(ctx context.Context, tx *sql.Tx, change rows.Hook) err
 			seen = o.table.ofUser(ctx, scope)
 		}
 		err := seen.Update(ctx, tx, id, w.After, func() error {
-			isLocked = true
-			if err := o.checkPeriod(ctx, tx, action, w.After); err != nil {
-				return err
+			if isLocked = true; step != nil && !step.Compensates {
+				if err := o.CheckStep(ctx, tx, id, step.Period, w.After); err != nil {
+					return err
+				}
 			}
 			w.Scope, w.Before = scope, rows.CopyOf(w.After)
 			seen.Detach(w.Before)
@@ -85,19 +86,7 @@ func (o *rowOwner) update(ctx context.Context, tx *sql.Tx, change rows.Hook) err
 	case step.Compensates:
 		return asRejection(change(ctx, tx, w))
 	}
-	return actors.ErrCancelled
-}
-
-// checkPeriod returns actors.ErrCancelled for a step that is ahead of the notice which cancels its run, or whose row other SQL has changed.
-func (o *rowOwner) checkPeriod(ctx context.Context, tx *sql.Tx, action *untyped.CommitAttempt, row any) error {
-	if action.Step == nil || action.Step.Compensates || o.Condition == nil {
-		return nil
-	}
-	periods, err := o.PeriodsOf(ctx, tx, action.Actor.ID)
-	if p := periods[action.Actor.ID]; err == nil && (p.ID != action.Step.Period || !p.HasLeft && !o.Meets(row)) {
-		return actors.ErrCancelled
-	}
-	return err
+	return o.CheckStep(ctx, tx, id, step.Period, nil)
 }
 
 func refuseStore() error {

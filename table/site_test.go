@@ -57,10 +57,11 @@ type program struct {
 	imports map[string]table.Import
 	routes  []func(site, table.Router)
 
-	may    func(context.Context, teamID) error // is the rule of all lists and imports
-	asUser func(context.Context, string) (context.Context, error)
-	denied string // "update" or "undo"
-	folder string
+	may     func(context.Context, teamID) error // is the rule of all lists and imports
+	asUser  func(context.Context, string) (context.Context, error)
+	denied  string // "update" or "undo"
+	folder  string
+	workers int
 
 	isIdle  bool // its runtime does not run, so only site.perform runs jobs
 	usesChi bool // in place of http.ServeMux
@@ -138,7 +139,7 @@ func (s *site) open(p *program) {
 	logger := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
 	s.rt, err = runtime.Open(ctx, db.Store, runtime.Config{
 		Types: p.types, Jobs: s.engine.Jobs(), Policy: actors.Rules(slices.Concat(p.rules, s.engine.Rules())...),
-		InstallTriggers: !p.isIdle, Logger: logger,
+		InstallTriggers: !p.isIdle, Logger: logger, Workers: p.workers,
 	})
 	must(t, err)
 	t.Cleanup(func() { must(t, s.rt.Close()) })

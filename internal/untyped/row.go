@@ -6,12 +6,16 @@ package untyped
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"reflect"
 	"time"
 )
 
 // OpRow is the operation of a RowNotice.
 const OpRow = "$row"
+
+// ErrPeriodEnded cancels the run of a step whose row is gone, or has left the condition. What the step has written stays.
+var ErrPeriodEnded = errors.New("the period of the run has ended")
 
 // Row says that each actor of a type belongs to the row with its id.
 type Row struct {

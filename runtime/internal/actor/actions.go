@@ -126,6 +126,8 @@ func (a *Actions) runStep(ctx context.Context, tx actors.Tx, at *untyped.CommitA
 	case isRejected:
 		outcome.Code, outcome.Message, outcome.Details = rejected.Code, rejected.Message, rejected.Details
 		err = untyped.Exec(ctx, tx, "ROLLBACK TO SAVEPOINT lockstep_step")
+	case errors.Is(err, untyped.ErrPeriodEnded):
+		outcome.Code, err = untyped.CodeCancelled, nil
 	case errors.Is(err, actors.ErrCancelled):
 		outcome.Code = untyped.CodeCancelled
 		err = untyped.Exec(ctx, tx, "ROLLBACK TO SAVEPOINT lockstep_step")

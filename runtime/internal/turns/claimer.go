@@ -222,7 +222,7 @@ func (p *pendingScan) Flushed(err error) {
 	p.result <- err
 }
 
-// RunUntil makes a process without workers run an instance up to the message of a call. It does not wait for that.
+// RunUntil runs an instance up to the message of a call, without a worker. It does not wait for that.
 func (c *Claimer) RunUntil(instance string, m actors.MessageRef) {
 	if c.Runner.Activations.Running(actors.Address{Type: m.Type, ID: m.ActorID}) {
 		return // another call of this process runs the actor

@@ -15,7 +15,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
-	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
@@ -39,11 +38,11 @@ type Host interface {
 	ActorType(name string) *rows.ActorType
 }
 
-// position is the input of the job. It walks over the actors of a type, and then over the rows.
+// position is the input of the job. It walks over the actors of a type. If the type has a condition, it then walks over the periods and the rows.
 type position struct {
-	Type   string `json:"type"`
-	AtRows bool   `json:"at_rows,omitempty"`
-	After  string `json:"after,omitempty"` // an id
+	Type  string `json:"type"`
+	Walk  int    `json:"walk,omitempty"`  // from 0
+	After string `json:"after,omitempty"` // an id
 	// IsLastLook makes the job check one page of actors, whose runs an earlier one has cancelled.
 	IsLastLook bool `json:"last_look,omitempty"`
 }
@@ -80,21 +79,26 @@ func (e *Engine) Job() actors.JobExecutor {
 		if a == nil { // a process of the new build checks it again within an hour
 			return nil
 		}
-		for end := time.Now().Add(jobTime); time.Now().Before(end); {
-			check := e.checkActors
-			if at.AtRows {
-				check = e.checkRows
-			}
-			last, err := check(ctx, a, at)
-			switch {
-			case err != nil:
-				return fmt.Errorf("compare the actors of %s with their rows: %w", a.Name, err)
-			case at.IsLastLook || last == "" && (at.AtRows || a.Condition == nil):
-				return nil
-			}
-			at.After, at.AtRows = last, at.AtRows || last == ""
+		walks := []func(context.Context, *rows.ActorType, position) (last string, err error){e.checkActors}
+		if a.Condition != nil {
+			walks = append(walks, e.checkPeriods, e.checkRows)
 		}
-		return e.job.Enqueue(ctx, e.host.Runtime(), at, actors.IdempotencyKey(job.ID))
+		for end := time.Now().Add(jobTime); at.Walk < len(walks); {
+			if time.Now().After(end) {
+				return e.job.Enqueue(ctx, e.host.Runtime(), at, actors.IdempotencyKey(job.ID))
+			}
+			last, err := walks[at.Walk](ctx, a, at)
+			if err != nil {
+				return fmt.Errorf("compare the actors of %s with their rows: %w", a.Name, err)
+			}
+			if at.IsLastLook {
+				break
+			}
+			if at.After = last; last == "" {
+				at.Walk++
+			}
+		}
+		return nil
 	})
 }
 
@@ -144,9 +148,7 @@ func (e *Engine) cancel(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id s
 }
 
 func (e *Engine) destroy(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
-	return unlessBack(ctx, tx, a, id, rows.Gone, func() error {
-		return errors.Join(a.EndPeriods(ctx, tx, id), e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}))
-	})
+	return unlessBack(ctx, tx, a, id, rows.Gone, func() error { return e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}) })
 }
 
 var errIsBack = errors.New("the row is back")
@@ -170,16 +172,27 @@ func unlessBack(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string, a
 	return err
 }
 
+// checkPeriods ends those periods of a page whose row is missing. It returns the last id, or "" if no page follows.
+func (e *Engine) checkPeriods(ctx context.Context, a *rows.ActorType, at position) (last string, err error) {
+	ids, err := a.RowsWithPeriods(ctx, e.db, at.After, pageSize)
+	if err != nil {
+		return "", err
+	}
+	found, err := a.Table.PresenceOf(ctx, e.db, ids)
+	if err != nil {
+		return "", err
+	}
+	missing := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return found[id] == rows.Present })
+	return lastOf(ids), e.inCommits(ctx, a, missing, e.cancel)
+}
+
 // checkRows begins and ends the periods of a page of rows. It returns the last id, or "" if no page follows.
 func (e *Engine) checkRows(ctx context.Context, a *rows.ActorType, at position) (last string, err error) {
-	if a.Condition == nil {
-		return "", nil
-	}
 	var ids []string
 	meets := map[string]bool{} // lacks the rows for which the condition has panicked
 	err = a.Table.EachAfter(ctx, e.db, at.After, pageSize, func(id string, row any) {
 		ids = append(ids, id)
-		if isMet, err := askCondition(a, row); err == nil {
+		if isMet, err := a.TryMeets(row); err == nil {
 			meets[id] = isMet
 		} else {
 			slog.ErrorContext(ctx, "the condition of RunWhile has panicked, so a row is skipped", "type", a.Name, "id", id, "error", err)
@@ -197,11 +210,6 @@ func (e *Engine) checkRows(ctx context.Context, a *rows.ActorType, at position) 
 		return !isKnown || isMet == periods[id].IsMet()
 	})
 	return lastOf(ids), e.inCommits(ctx, a, differing, follow)
-}
-
-func askCondition(a *rows.ActorType, row any) (isMet bool, err error) {
-	defer usererror.Catch(&err)
-	return a.Meets(row), nil
 }
 
 // follow looks at a row again, with its lock. The runs of a whole table must not delay those that users start.

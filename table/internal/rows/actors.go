@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/untyped"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/internal/writeclient"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
 )
@@ -43,6 +44,12 @@ func (a *ActorType) Meets(row any) bool {
 		lines.In(row).SetZero()
 	}
 	return a.Condition(row)
+}
+
+// TryMeets is Meets that returns a panic as an error. One stored row must not stop a job, or the write that repairs it.
+func (a *ActorType) TryMeets(row any) (isMet bool, err error) {
+	defer usererror.Catch(&err)
+	return a.Meets(row), nil
 }
 
 func (a *ActorType) address(id string) actors.Address { return actors.Address{Type: a.Name, ID: id} }
@@ -94,17 +101,34 @@ func (w *write) notifyActors(ctx context.Context, tx *sql.Tx) error {
 	if len(t.actorTypes) == 0 || w.isWithin(ctx, func(*write) bool { return true }) {
 		return nil
 	}
-	if w.kind == Insert && t.IsExisting() { // its key can have been that of a deleted row, even of another scope
-		for _, a := range t.actorTypes {
-			if _, err := writeclient.ForHook(ctx).DestroyCall(ctx, a.Name, w.id); err != nil {
-				return err
-			}
-			if err := a.EndPeriods(ctx, tx, w.id); err != nil {
+	for _, a := range t.actorTypes {
+		if w.kind != Update || a.Condition == nil {
+			continue
+		}
+		// Other SQL or an earlier build may have made the row leave the condition, and this write must begin a new period then.
+		if wasMet, err := a.TryMeets(w.before); err == nil && !wasMet && a.Meets(w.row) {
+			if err := a.Follow(ctx, tx, []any{w.before}); err != nil {
 				return err
 			}
 		}
 	}
 	return w.all.followWritten(ctx, tx, []string{w.id})
+}
+
+// destroyEarlierActors runs after an insert. In an existing table, its key can have been that of a deleted row, even of another scope.
+func (t *Table) destroyEarlierActors(ctx context.Context, tx *sql.Tx, id string) error {
+	if !t.IsExisting() {
+		return nil
+	}
+	for _, a := range t.actorTypes {
+		if _, err := writeclient.ForHook(ctx).DestroyCall(ctx, a.Name, id); err != nil {
+			return err
+		}
+		if err := a.EndPeriods(ctx, tx, id); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // followWritten compares rows that the transaction has written with the conditions. It reads them, because the database knows their

@@ -4,6 +4,7 @@ package rows
 // changes only while that row is locked. Each period gets one run, and a step takes effect only in the period of its run.
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"database/sql"
@@ -79,6 +80,31 @@ func (a *ActorType) Follow(ctx context.Context, tx *sql.Tx, locked []any, option
 func (a *ActorType) isOwnStep(ctx context.Context, id string, p Period) bool {
 	action := untyped.AttemptIn(ctx)
 	return action != nil && action.Actor == a.address(id) && action.Step != nil && p.ID != "" && action.Step.Period == p.ID
+}
+
+// CheckStep returns untyped.ErrPeriodEnded if a step is ahead of the notice that cancels its run, or if other SQL has changed or deleted
+// its row. In that case it ends the period, so that the row can get another run. The row is locked, or nil if it is gone.
+func (a *ActorType) CheckStep(ctx context.Context, tx *sql.Tx, id, period string, row any) error {
+	if a.Condition == nil {
+		if row == nil {
+			return untyped.ErrPeriodEnded
+		}
+		return nil
+	}
+	periods, err := a.PeriodsOf(ctx, tx, id)
+	if p := periods[id]; err != nil || row != nil && p.ID == period && (p.HasLeft || a.Meets(row)) {
+		return err
+	}
+	_, err = statement.Write(ctx, tx, `DELETE FROM row_runs WHERE actor_type = $1 AND row_id = $2 AND period = $3`, []any{a.Name, id, period})
+	return cmp.Or(a.explain(err), untyped.ErrPeriodEnded)
+}
+
+// RowsWithPeriods returns up to limit ids, behind one.
+func (a *ActorType) RowsWithPeriods(ctx context.Context, db statement.Querier, after string, limit int) ([]string, error) {
+	q := statement.Query{Select: "row_id", From: "row_runs", Order: " ORDER BY row_id"}
+	q.Where("actor_type = ? AND row_id > ?", a.Name, after)
+	ids, err := statement.Values[string](ctx, db, q, statement.Limit(limit, 0))
+	return ids, a.explain(err)
 }
 
 // EndPeriods removes the periods of rows. It notifies no actor.

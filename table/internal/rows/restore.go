@@ -191,19 +191,33 @@ func finishAll(ctx context.Context, to *catalog, back ...*pendingRow) (err error
 		r := back[0].rows
 		var plain []rowDifference
 		for _, p := range back {
-			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.seesEachRow() || len(p.with) > 0 {
+			if p.rows.Table != r.Table || p.rows.scope != r.scope || r.hooks.Load() != nil || len(p.with) > 0 {
 				break
 			}
 			plain = append(plain, rowDifference{p.id(), p.lost})
 		}
 		if len(plain) == 0 {
 			err = back[0].finish(ctx, to)
-		} else if r.def.History {
-			err = r.addToHistory(ctx, to.tx, Restore, plain...)
+		} else {
+			err = r.finishRestored(ctx, to.tx, plain)
 		}
 		back = back[max(len(plain), 1):]
 	}
 	return err
+}
+
+// finishRestored is finish for rows without a hook.
+func (r *Rows) finishRestored(ctx context.Context, tx *sql.Tx, back []rowDifference) error {
+	if r.def.History {
+		if err := r.addToHistory(ctx, tx, Restore, back...); err != nil {
+			return err
+		}
+	}
+	ids := make([]string, len(back))
+	for i, row := range back {
+		ids[i] = row.id
+	}
+	return r.Unnarrowed().followWritten(ctx, tx, ids)
 }
 
 // finish calls the hooks of the rows that are back with this one, and then its own. The row was captured before those were deleted, so

@@ -201,6 +201,9 @@ func (w *write) store(ctx context.Context, tx *sql.Tx) error {
 			return err
 		}
 		w.id, stored = id, w.all.NewRow()
+		if err := w.all.destroyEarlierActors(ctx, tx, id); err != nil {
+			return err
+		}
 	} else if err := w.all.update(ctx, tx, stored, w.row); err != nil {
 		return err
 	}
