@@ -52,7 +52,7 @@ func (g *Registry) writerOf(name, structName string) *Table {
 func (r *Rows) checkWritable() error {
 	for _, other := range r.def.Registry.named(r.def.Name) {
 		if other = cmp.Or(other.parent, other); other != r.Table && (other.isObserved() || len(other.actorTypes) > 0) {
-			return fmt.Errorf("write %s: the Def for %s has a History, an actor or a function of OnWrite, so write only through that one; "+
+			return fmt.Errorf("write %s: the Def for %s has a History or a function of OnWrite, or its rows have actors, so write only through that one; "+
 				"if it is for another database or another test, give each Scope its own table.Schema", r.def.Name, other.def.Row)
 		}
 	}
