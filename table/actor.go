@@ -60,7 +60,7 @@ func sendersOfRow(o *rowOwner, message string, may scopeRule) actors.Rule {
 //
 // A run that has ended starts again only after its row has left the condition and met it again. If the earlier run is still unfinished
 // then, its compensations end first. What the run's own steps change neither cancels nor restarts it, unless they delete the row. An error
-// before the first wait ends the run as a later one does. If that error is a rejection, operators see it as message.dropped.
+// before the first wait ends the run as a later one does. If a rejection ends it, operators see that as message.dropped.
 //
 // The condition gets the stored row without its lines. Let it depend only on that row's own columns: no write reports the time, or a change
 // of another table.
@@ -80,8 +80,9 @@ func RunWhile[State, Out, T any](workflow *actors.WorkflowType[State, actors.Non
 // A handler stages it. It then acts for the visitor who has sent the message, as a form does: it gets the row as they see it, the
 // history names them, and the context has what Config.AsUser gives. If their row is gone, the message is rejected.
 //
-// A workflow calls it as a step, and acts for no user. If the row is gone, or another write has made it leave the condition of [RunWhile] since the run began,
-// the function is not called, and the run is cancelled. A compensation always calls it. Without a row, it gets the zero row and no scope.
+// A workflow calls it as a step, and acts for no user. If the row is gone, or another write has made it leave the condition of [RunWhile] since
+// the run began, the function is not called, and the run is cancelled. A compensation always calls it. Without a row, it gets the zero row
+// and no scope. The references of the row are checked as in a form, and Call returns a refusal as an *actors.Rejected.
 //
 //go:noinline
 func NewUpdate[State, T any, S ~string, In, Out any](t *actors.Type[State], name string,

@@ -73,6 +73,11 @@
 // The function of [Table.OnWrite] sees each write, and can change or refuse it. With History in the Def, [NewHistory] lists the changes of
 // a row, and [Rows.Restore] takes a deletion back.
 //
+// # A workflow for a row
+//
+// [NewActor] gives each row an actor, [RunWhile] runs its workflow while the row meets a condition, and [NewUpdate] lets it change the row.
+// These need an [Engine]. The guide is docs/guide/row-workflows.md.
+//
 // # Exports, imports and files
 //
 // These need an [Engine], of which a program has one, and the tables of [CreateTables]. The example of [NewEngine] is a whole program.

@@ -43,7 +43,7 @@ type Config struct {
 	// user run one after another.
 	UserID func(context.Context) string
 	// AsUser returns the context in which a job asks the rule of an import and stores its rows, and in which a handler changes its
-	// row with [NewUpdate]. It should have what a request of that user would have now. If the user no longer exists, the error is actors.ErrUnauthorized.
+	// row with [NewUpdate]. It should have what a request of that user would have now. If the user was deleted, the error is actors.ErrUnauthorized.
 	AsUser func(ctx context.Context, userID string) (context.Context, error)
 	// Frame returns the program's page with a title, which renders its children. An import's pages stand in it.
 	Frame func(title string) templ.Component
