@@ -9,6 +9,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
@@ -55,16 +56,29 @@ type Server struct {
 // NewServer returns a server with a free address, which is not running yet. It is killed when the test ends.
 func NewServer(t *testing.T) *Server {
 	t.Helper()
-	port, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := port.Close(); err != nil {
-		t.Fatal(err)
-	}
-	s := &Server{Addr: port.Addr().String()}
+	s := &Server{Addr: reserveAddress(t)}
 	t.Cleanup(s.Kill)
 	return s
+}
+
+// reserveAddress returns an address that stays free while the server is not running. Its port is below those that the system gives to
+// other listeners and connections. A UDP socket with the same number keeps the tests of other processes from choosing it.
+func reserveAddress(t *testing.T) string {
+	t.Helper()
+	const lowest, count = 20000, 10000
+	for range count {
+		address := fmt.Sprint("127.0.0.1:", lowest+rand.IntN(count))
+		claim, err := net.ListenPacket("udp", address)
+		if err != nil {
+			continue
+		}
+		t.Cleanup(func() { _ = claim.Close() })
+		if port, err := net.Listen("tcp", address); err == nil && port.Close() == nil {
+			return address
+		}
+	}
+	t.Fatal("no port is free")
+	return ""
 }
 
 // Start starts a process with further arguments, and returns when it accepts connections.
