@@ -137,6 +137,7 @@ func TestEachRowHasOneRunAndEachStepOneEffectWhileProcessesAreKilled(t *testing.
 				}
 				hasEnded := f.count(`lockstep_instances WHERE actor_type = 'dunning' AND (history_id <> '' OR actor_id NOT IN (`+keptIDs+`))`) == 0
 				hasEnded = hasEnded && f.count(`lockstep_reminders WHERE actor_type = 'dunning'`) == 0
+				hasEnded = hasEnded && f.count(`row_runs WHERE row_id NOT IN (SELECT id FROM invoices)`) == 0 // the job removes them after the actors
 				f.passDay()
 				time.Sleep(200 * time.Millisecond)
 				return hasEnded
@@ -187,7 +188,7 @@ func (f *fleet) checkLedger() {
 			WHERE status = 'unpaid' AND 1 <> (SELECT count(*) FROM %s WHERE r.invoice = i.id AND r.period = i.period AND lowest = 0 AND steps = %d)`, runs, stepsPerRun),
 		"runs have made steps in two periods": `(SELECT 1 FROM steps WHERE number >= 0 GROUP BY run HAVING min(period) < max(period)) runs`,
 		"periods have had two runs":           `(SELECT 1 FROM steps WHERE number >= 0 GROUP BY invoice, period HAVING count(DISTINCT run) > 1) periods`,
-		"periods have outlived their row":     `row_runs WHERE row_id NOT IN (SELECT id FROM invoices WHERE status = 'unpaid')`,
+		"paid invoices have a period":         `row_runs WHERE row_id NOT IN (SELECT id FROM invoices WHERE status = 'unpaid')`,
 		"runs have neither completed nor compensated": fmt.Sprintf(
 			`(SELECT 1 FROM steps GROUP BY run HAVING min(number) >= 0 AND count(*) < %d) unfinished`, stepsPerRun),
 		"actors have outlived their team": `lockstep_instances WHERE actor_type = 'dunning' AND actor_id NOT IN (` + keptIDs + `)`,
