@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
+	"path"
 	"strconv"
 	"testing"
 	"time"
@@ -43,7 +44,8 @@ func work() {
 }
 
 func (p *program) writeAtRandom(ctx context.Context, random *rand.Rand) {
-	for ; ; time.Sleep(time.Duration(random.IntN(30)) * time.Millisecond) {
+	for {
+		start := time.Now()
 		team, kind, place := []string{"acme", "beta"}[random.IntN(2)], random.IntN(10), random.IntN(8) // few rows get most writes
 		err := p.write(ctx, func(ctx context.Context, tx *sql.Tx) error { return p.writeOne(ctx, tx, team, kind, place) })
 		_, isRefused := errors.AsType[*actors.Rejected](err)
@@ -51,6 +53,7 @@ func (p *program) writeAtRandom(ctx context.Context, random *rand.Rand) {
 		if err != nil && !isRefused && !isGone {
 			log.Print("a write has failed: ", err)
 		}
+		time.Sleep(3*time.Since(start) + time.Duration(random.IntN(20))*time.Millisecond) // a slow machine must have time for the turns too
 	}
 }
 
@@ -162,14 +165,19 @@ func (f *fleet) disturb(random *rand.Rand, rounds int) {
 		f.replace(random.IntN(2), random.Uint64()|1)
 	}
 	for round := range rounds {
-		address := f.upload([]string{"beta", "acme"}[round%2], 20)
-		reach := func(state string) {
-			killSoon()
-			f.waitUntil("an import is "+state, func() bool { return f.isAt(address, state) })
-		}
-		reach("checked")
-		f.press(address, "#import-confirm")
-		reach("done")
+		var address string
+		f.waitUntil("a file is uploaded", func() bool { // while SQLite stays locked, a request gets status 503, and its user sends it again
+			address = f.upload([]string{"beta", "acme"}[round%2], 20)
+			return f.count(`csv_imports WHERE id = $1`, path.Base(address)) == 1
+		})
+		killSoon()
+		f.waitUntil("the import is checked", func() bool { return f.isAt(address, "checked") })
+		f.waitUntil("the import is confirmed", func() bool {
+			f.press(address, "#import-confirm")
+			return !f.isAt(address, "checked")
+		})
+		killSoon()
+		f.waitUntil("the import is done", func() bool { return f.isAt(address, "done") })
 	}
 	f.waitUntil("the team is deleted", func() bool {
 		return f.write(f.t.Context(), func(ctx context.Context, tx *sql.Tx) error { return f.engine.Purge(ctx, tx, "teams", "beta") }) == nil
