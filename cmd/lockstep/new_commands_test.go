@@ -8,7 +8,6 @@ import (
 	"go/build"
 	"io"
 	"maps"
-	"net"
 	"net/http"
 	"net/url"
 	"os"
@@ -24,6 +23,7 @@ import (
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/internal/testing/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
@@ -344,11 +344,8 @@ type server struct {
 }
 
 func (s *shell) serve() server {
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	must(s.t, err)
-	s.env["ADDR"] = ln.Addr().String()
+	s.env["ADDR"] = processtest.FreeAddress(s.t).String()
 	s.env["BASE_URL"] = "http://" + s.env["ADDR"]
-	must(s.t, ln.Close())
 	site, p := webtest.At(s.t, s.env["BASE_URL"]), s.start("exec bin/myapp")
 	p.waitUntil(func() bool {
 		response, err := http.Get(site.URL("/healthz"))

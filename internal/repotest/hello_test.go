@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -40,12 +41,7 @@ func TestCounterIsLiveInTwoWindows(t *testing.T) {
 	skipIfShort(t)
 	t.Chdir(mainFolder)
 	dir := t.TempDir()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := listener.Addr().String()
-	listener.Close()
+	address := processtest.FreeAddress(t).String()
 	here, err := os.Getwd()
 	if err != nil {
 		t.Fatal(err)

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/testing/manualtest"
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 	"github.com/lockstep-go/lockstep/internal/testing/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
@@ -96,10 +96,7 @@ func TestScreenshotsOfTheExamples(t *testing.T) {
 // startExample runs an example with an empty database on a free port, and returns its URL.
 func startExample(t *testing.T, name string) string {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
-	address := listener.Addr().String()
-	must(t, listener.Close())
+	address := processtest.FreeAddress(t).String()
 
 	dir, source := t.TempDir(), filepath.Join("examples", name)
 	overlay, err := json.Marshal(map[string]map[string]string{"Replace": {"main.go": filepath.Join(dir, "main.go")}})

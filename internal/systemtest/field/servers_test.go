@@ -17,6 +17,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 )
 
 // patience bounds every wait for something that must happen.
@@ -38,9 +40,7 @@ func newServer(t *testing.T) *server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	listener := must(net.Listen("tcp", "127.0.0.1:0"))
-	defer func() { _ = listener.Close() }()
-	s := &server{t: t, folder: folder, port: listener.Addr().(*net.TCPAddr).Port}
+	s := &server{t: t, folder: folder, port: processtest.FreeAddress(t).Port}
 	t.Cleanup(func() {
 		s.kill()
 		if log, _ := os.ReadFile(s.file("log")); t.Failed() {

@@ -56,14 +56,14 @@ type Server struct {
 // NewServer returns a server with a free address, which is not running yet. It is killed when the test ends.
 func NewServer(t *testing.T) *Server {
 	t.Helper()
-	s := &Server{Addr: reserveAddress(t)}
+	s := &Server{Addr: FreeAddress(t).String()}
 	t.Cleanup(s.Kill)
 	return s
 }
 
-// reserveAddress returns an address that stays free while the server is not running. Its port is below those that the system gives to
-// other listeners and connections. A UDP socket with the same number keeps the tests of other processes from choosing it.
-func reserveAddress(t *testing.T) string {
+// FreeAddress returns an address for another process to listen on, which stays free until the test ends. Its port is below those that
+// the system gives to other listeners and connections. A UDP socket with the same number keeps the tests of other processes from choosing it.
+func FreeAddress(t testing.TB) *net.TCPAddr {
 	t.Helper()
 	const lowest, count = 20000, 10000
 	for range count {
@@ -74,11 +74,11 @@ func reserveAddress(t *testing.T) string {
 		}
 		t.Cleanup(func() { _ = claim.Close() })
 		if port, err := net.Listen("tcp", address); err == nil && port.Close() == nil {
-			return address
+			return port.Addr().(*net.TCPAddr)
 		}
 	}
 	t.Fatal("no port is free")
-	return ""
+	return nil
 }
 
 // Start starts a process with further arguments, and returns when it accepts connections.

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 )
 
 // PgBouncer starts a PgBouncer for a database, and returns its DSN. The proxy changes the server connection between transactions. The test is
@@ -30,12 +32,7 @@ func PgBouncer(t *testing.T, dsn string) string {
 			t.Skip("no pgbouncer here")
 		}
 	}
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	port := listener.Addr().(*net.TCPAddr).Port
-	_ = listener.Close()
+	port := processtest.FreeAddress(t).Port
 	config := filepath.Join(t.TempDir(), "pgbouncer.ini")
 	text := fmt.Sprintf(`[databases]
 %[1]s = host=%[2]s port=%[3]d dbname=%[1]s user=%[4]s %[6]s connect_query='SET synchronous_commit = off'

@@ -11,7 +11,6 @@ import (
 	"html"
 	"io"
 	"io/fs"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -25,6 +24,7 @@ import (
 
 	_ "modernc.org/sqlite"
 
+	"github.com/lockstep-go/lockstep/internal/testing/processtest"
 	"github.com/lockstep-go/lockstep/static/internal/ledgertest/testdata/office"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -135,10 +135,7 @@ type process struct {
 
 // start returns when the program serves pages. baseURL is the address of its proxy, or "" if it has none.
 func (a *application) start(t *testing.T, data, baseURL string) *process {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
-	must(t, free.Close())
-	p := &process{url: &url.URL{Scheme: "http", Host: free.Addr().String()}, links: make(chan string, 1)}
+	p := &process{url: &url.URL{Scheme: "http", Host: processtest.FreeAddress(t).String()}, links: make(chan string, 1)}
 	if baseURL == "" {
 		baseURL = p.url.String()
 	}
