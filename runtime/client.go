@@ -477,7 +477,8 @@ func (rt engine) DestroyCall(ctx context.Context, typ, id string) (bool, error) 
 		}
 	}
 	if tx != nil {
-		return rt.destroyInTx(ctx, tx, actors.Address{Type: typ, ID: id})
+		gone, err := rt.destroyInTx(ctx, tx, actors.Address{Type: typ, ID: id})
+		return gone.Existed, err
 	}
 	return rt.destroy(ctx, actors.Address{Type: typ, ID: id})
 }

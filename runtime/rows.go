@@ -41,9 +41,8 @@ func (rt engine) RowActors(ctx context.Context, typ, after string, limit int) ([
 }
 
 // DestroyRowActor removes an actor with the transaction of ctx. It asks no policy.
-func (rt engine) DestroyRowActor(ctx context.Context, a actors.Address) error {
-	_, err := rt.destroyInTx(ctx, untyped.TransactionIn(ctx), a)
-	return err
+func (rt engine) DestroyRowActor(ctx context.Context, a actors.Address) (store.Destroyed, error) {
+	return rt.destroyInTx(ctx, untyped.TransactionIn(ctx), a)
 }
 
 // startRows is the part of Run that gives rows from before a deploy their runs.

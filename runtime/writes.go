@@ -161,19 +161,19 @@ func (rt *Runtime) storedInTx(ctx context.Context, e *store.Enqueue) actors.Told
 	return actors.Told{Message: message, Err: err}
 }
 
-// destroyInTx removes an actor with a transaction, and reports whether it existed.
-func (rt *Runtime) destroyInTx(ctx context.Context, tx actors.Tx, a actors.Address) (bool, error) {
+// destroyInTx removes an actor with a transaction, and reports what it was.
+func (rt *Runtime) destroyInTx(ctx context.Context, tx actors.Tx, a actors.Address) (store.Destroyed, error) {
 	if action := untyped.AttemptIn(ctx); action != nil && action.Actor == a {
-		return false, actors.Permanent(fmt.Errorf("an actor cannot destroy itself, so enqueue a job that does: %w", actors.ErrCallCycle))
+		return store.Destroyed{}, actors.Permanent(fmt.Errorf("an actor cannot destroy itself, so enqueue a job that does: %w", actors.ErrCallCycle))
 	}
 	gone, err := rt.store.DestroyTx(ctx, tx, a)
 	if err != nil {
-		return false, fmt.Errorf("destroy in a transaction: %w", err)
+		return store.Destroyed{}, fmt.Errorf("destroy in a transaction: %w", err)
 	}
 	if gone.Existed {
 		untyped.AfterTransaction(ctx, gone, func() { go rt.confirmDestroyed(a, gone) }) // a turn's commit must not wait for the read
 	}
-	return gone.Existed, nil
+	return gone, nil
 }
 
 // confirmDestroyed reports the end of an actor, unless a rollback has undone it.

@@ -137,6 +137,35 @@ func (w *watches) wantNoActorAfterPurge() {
 	})
 }
 
+// The job has read the actors, and waits to read their rows. Only PostgreSQL can stop it there.
+func TestRunThatStartsWhileTheJobLooksAtItGetsItsCompensation(t *testing.T) {
+	onPostgres(t, func(t *testing.T, d database) {
+		s := createShop(d)
+		createWorkshop(s)
+		w := watchBuild{}.serve(t, s)
+		w.slowUndo.Store(true)
+		w.tell("roof", "hello")
+		admin, ctx, roof := w.rt.Admin().Unchecked(), actors.AsServer(t.Context()), actors.Address{Type: "watch", ID: "roof"}
+		must(t, errorOf(admin.Pause(ctx, roof)))
+		w.setStatus("roof", "open")
+
+		checked := make(chan error, 1)
+		must(t, w.transact(func(tx *sql.Tx) error {
+			must(t, errorOf(tx.ExecContext(ctx, `LOCK TABLE deleted_rows; DELETE FROM order_parts; DELETE FROM orders WHERE id = 'roof'`)))
+			go func() { checked <- w.perform("check_row_actors", map[string]string{"type": "watch"}, 1) }()
+			w.waitForBlocked(tx, checked)
+			must(t, errorOf(admin.Resume(ctx, roof)))
+			w.wantLog("roof", "started")
+			return nil
+		}))
+		must(t, <-checked)
+		want(t, "the actor that compensates", w.actor("roof").ID, "roof")
+
+		w.tell("roof", "undone")
+		w.wantNoActorAfterPurge()
+	})
+}
+
 func TestPausedActorEndsWithItsTeam(t *testing.T) {
 	withWatches(t, func(t *testing.T, w *watches) {
 		w.tell("roof", "dee@example.com")

@@ -435,6 +435,7 @@ func TestActorsEndWithTheirTeamAfterTheirCompensations(t *testing.T) {
 	withWatches(t, func(t *testing.T, w *watches) {
 		w.slowUndo.Store(true)
 		w.setStatus("roof", "open")
+		w.wantLog("roof", "started")
 		w.tell("boiler", "idle")
 		w.exec(`DELETE FROM order_parts`)
 		must(t, transactWithJobs(t.Context(), w.rt, func(ctx context.Context, tx *sql.Tx) error { return w.engine.Purge(ctx, tx, "teams", "acme") }))

@@ -37,6 +37,9 @@ func (i *Instance) Quiet() bool {
 	return i.Pending == 0 && !i.Held && !i.Paused && !i.Scheduled && !i.Outbox && !i.Letters && !i.Running
 }
 
+// Busy reports whether destroying the actor would skip a compensation, or lose what a committed turn has yet to send.
+func (i *Instance) Busy() bool { return i.Running || i.Outbox }
+
 // Scheduled is a reminder with the actor that it is for.
 type Scheduled struct {
 	Key

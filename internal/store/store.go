@@ -410,6 +410,7 @@ func (e *LeftBehind) Error() string {
 type Destroyed struct {
 	Existed  bool
 	Instance string
+	WasBusy  bool // Instance.Busy, read with the lock, so that the caller of DestroyTx can roll back
 }
 
 // Due holds the earliest time at which work of each kind can be claimed, or zero if there is none. It covers only the requested types.

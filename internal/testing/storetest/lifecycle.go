@@ -45,6 +45,18 @@ var destroyTests = []test{
 		want(w, "instance", d.Instance, e.Message.Instance)
 		want(w, "again", w.destroy("a").Existed, false)
 	}},
+	{"G28/destroy_reports_an_unfinished_run_or_outbox", func(w *world) {
+		w.createExpiryActors()
+		for actor, isBusy := range map[string]bool{"run": true, "effect": true, "send": true, "pending": false, "paused": false, "letter": false} {
+			_, err := w.WriteRows(w.ctx(), rowsWrite(actor, "1", func(ctx context.Context, tx actors.Tx) error {
+				d, err := w.DestroyTx(ctx, tx, key(actor))
+				want(w, actor+" existed", d.Existed, true)
+				want(w, actor+" was busy", d.WasBusy, isBusy)
+				return err
+			}))
+			w.must(err)
+		}
+	}},
 	{"G28/destroy_in_a_transaction_commits_and_rolls_back_with_it", destroyJoinsTransaction},
 	{"G28/destroy_in_a_transaction_sees_an_actor_that_was_created_in_it", func(w *world) {
 		_, err := w.WriteRows(w.ctx(), rowsWrite("key", "1", func(ctx context.Context, tx actors.Tx) error {

@@ -78,7 +78,7 @@ register                              5       1      5             5       1    
 beat                                  5       1      5             5       1      5
 recover, leases over                 10       1     10            13       1     13
 leave                                12       1     12            12       1     12
-destroy                              17       1     17            17       1     17
+destroy                              18       1     18            18       1     18
 sweep                                 8       1      8             8       1      8
 `
 

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 var (
@@ -94,7 +95,11 @@ func (w *work) destroyActor(k store.Key, d *store.Destroyed) error {
 	if i == nil { // the replica may lack an earlier Destroy
 		return w.confirm()
 	}
-	*d = store.Destroyed{Existed: true, Instance: i.ID}
+	isBusy, err := records.IsBusy(&recordsTx{session: w.session}, i.ID)
+	if err != nil {
+		return err
+	}
+	*d = store.Destroyed{Existed: true, Instance: i.ID, WasBusy: isBusy}
 	if err := w.answerWaited(i.ID); err != nil {
 		return err
 	}

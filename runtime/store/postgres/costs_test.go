@@ -77,7 +77,7 @@ register                              5       1      2             5       1    
 beat                                  3       1      1             3       1      1
 recover, leases over                 16       2      5            16       2      5
 leave                                16       1      6            16       1      6
-destroy                              18       1      2            18       1      2
+destroy                              19       1      3            19       1      3
 sweep                                 6       1      3             6       1      3
 `
 

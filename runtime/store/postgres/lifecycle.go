@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 var (
@@ -91,6 +92,10 @@ func (w *work) destroyActor(k store.Key, d *store.Destroyed) error {
 	if !d.Existed { // the standby may lack an earlier Destroy
 		w.exec(confirmWork)
 		return nil
+	}
+	var err error
+	if d.WasBusy, err = records.IsBusy(recordsTx{recordsDB{w.store}, w.pipe}, d.Instance); err != nil {
+		return err
 	}
 	w.destroy(d.Instance)
 	if err := w.Destroyed(waited); err != nil {

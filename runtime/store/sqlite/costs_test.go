@@ -51,7 +51,7 @@ register                              4       1                    4       1
 beat                                  4       1                    4       1
 recover, leases over                 16       1                 1608       1
 leave                                11       1                  608       1
-destroy                              17       1                   17       1
+destroy                              18       1                   18       1
 sweep                                14       1                   14       1
 `
 

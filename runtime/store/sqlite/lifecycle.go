@@ -6,6 +6,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 var (
@@ -74,7 +75,11 @@ func (w *work) destroyActor(k store.Key, d *store.Destroyed) error {
 	if err := w.loadInstances(nil, []store.Key{k}); err != nil || w.Actor(k) == nil {
 		return err
 	}
-	*d = store.Destroyed{Existed: true, Instance: w.Actor(k).ID}
+	isBusy, err := records.IsBusy(recordsTx{w, w.Now}, w.Actor(k).ID)
+	if err != nil {
+		return err
+	}
+	*d = store.Destroyed{Existed: true, Instance: w.Actor(k).ID, WasBusy: isBusy}
 	if err := w.answerWaited(d.Instance); err != nil {
 		return err
 	}

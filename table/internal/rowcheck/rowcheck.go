@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/store"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/table/internal/rows"
 	"github.com/lockstep-go/lockstep/table/internal/statement"
@@ -121,7 +120,7 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 	for _, actor := range page {
 		switch id := actor.Key.ID; {
 		case found[id] == rows.Present:
-		case found[id] == rows.Gone && isIdle(actor):
+		case found[id] == rows.Gone && !actor.Busy() && !actor.Held:
 			idle = append(idle, id)
 		default:
 			staysForNow = staysForNow || found[id] == rows.Gone
@@ -130,7 +129,14 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 			}
 		}
 	}
-	if err := errors.Join(e.inCommits(ctx, a, waiting, e.cancel), e.inCommits(ctx, a, idle, e.destroy)); err != nil {
+	err = e.inCommits(ctx, a, idle, func(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
+		err := e.destroy(ctx, tx, a, id)
+		if errors.Is(err, errIsBusy) {
+			staysForNow, waiting, err = true, append(waiting, id), nil
+		}
+		return err
+	})
+	if err := errors.Join(err, e.inCommits(ctx, a, waiting, e.cancel)); err != nil {
 		return "", err
 	}
 	if staysForNow && !at.IsLastLook {
@@ -140,18 +146,26 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 	return lastOf(ids), err
 }
 
-// isIdle reports whether an actor can be destroyed without skipping a compensation or losing an effect. Its messages have no row to act on.
-func isIdle(actor store.Instance) bool { return !actor.Running && !actor.Held && !actor.Outbox }
-
 func (e *Engine) cancel(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
 	return unlessBack(ctx, tx, a, id, rows.Restorable, func() error { return a.End(ctx, tx, id) })
 }
 
+// destroy leaves the actor and returns errIsBusy if a turn has made it busy since its page was read. Waiting messages do not keep it,
+// because they have no row to act on.
 func (e *Engine) destroy(ctx context.Context, tx *sql.Tx, a *rows.ActorType, id string) error {
-	return unlessBack(ctx, tx, a, id, rows.Gone, func() error { return e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id}) })
+	return unlessBack(ctx, tx, a, id, rows.Gone, func() error {
+		gone, err := e.host.Runtime().DestroyRowActor(ctx, actors.Address{Type: a.Name, ID: id})
+		if err == nil && gone.WasBusy {
+			return errIsBusy
+		}
+		return err
+	})
 }
 
-var errIsBack = errors.New("the row is back")
+var (
+	errIsBack = errors.New("the row is back")
+	errIsBusy = errors.New("the actor is busy")
+)
 
 // unlessBack acts on an actor, and undoes that if its row is more present than expected. A missing row cannot be locked, but the action
 // locks the mailbox. So a restore has either committed before, or sends its notice afterwards.

@@ -72,6 +72,16 @@ func Expired(tx Tx, instances []string, usedBy int64) (expired []store.Instance,
 	return expired, nil
 }
 
+// IsBusy returns store.Instance.Busy of an instance that the driver has locked.
+func IsBusy(tx Tx, instance string) (bool, error) {
+	rows, err := tx.Read(instancesLeft.with(Args{"ids": []string{instance}}))
+	if err != nil || len(rows) == 0 {
+		return false, err
+	}
+	i := scanInstance(rows[0])
+	return i.Busy(), nil
+}
+
 func scanInstance(r Row) store.Instance {
 	return store.Instance{
 		ID: r.text(0), Key: r.key(1), CreatedAt: r.time(3), UsedAt: r.time(4), Revision: r.int64(5), Version: r.int(6), Pending: r.int(7),
