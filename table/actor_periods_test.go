@@ -82,7 +82,9 @@ func TestDeletionOfManyRowsWithRunsCanBeUndone(t *testing.T) {
 		for n := range 300 {
 			ids = append(ids, fmt.Sprint("old", n+1))
 		}
-		must(t, errorOf(deleteAs(w.workshop, "ada", w.orders, ids...)))
+		must(t, write(w.workshop, "ada", w.orders, func(ctx context.Context, tx *sql.Tx, rows table.Rows[workOrder]) error {
+			return errorOf(rows.Delete(ctx, tx, ids)) // a slow machine would make DeleteWithUndo refuse so many
+		}))
 		want(t, "periods after the deletion", w.count("row_runs"), 0)
 		must(t, errorOf(restoreAs(w.workshop, "ada", w.orders, ids...)))
 		want(t, "periods after the undo", w.count("row_runs"), 300)

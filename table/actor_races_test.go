@@ -143,6 +143,7 @@ func TestRunThatStartsWhileTheJobLooksAtItGetsItsCompensation(t *testing.T) {
 		s := createShop(d)
 		createWorkshop(s)
 		w := watchBuild{}.serve(t, s)
+		w.waitForFirstCheck() // waitForBlocked would take it for the job below
 		w.slowUndo.Store(true)
 		w.tell("roof", "hello")
 		admin, ctx, roof := w.rt.Admin().Unchecked(), actors.AsServer(t.Context()), actors.Address{Type: "watch", ID: "roof"}
@@ -152,7 +153,7 @@ func TestRunThatStartsWhileTheJobLooksAtItGetsItsCompensation(t *testing.T) {
 		checked := make(chan error, 1)
 		must(t, w.transact(func(tx *sql.Tx) error {
 			must(t, errorOf(tx.ExecContext(ctx, `LOCK TABLE deleted_rows; DELETE FROM order_parts; DELETE FROM orders WHERE id = 'roof'`)))
-			go func() { checked <- w.perform("check_row_actors", map[string]string{"type": "watch"}, 1) }()
+			go func() { checked <- w.attemptCheck("blocked", 1) }()
 			w.waitForBlocked(tx, checked)
 			must(t, errorOf(admin.Resume(ctx, roof)))
 			w.wantLog("roof", "started")

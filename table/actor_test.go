@@ -3,10 +3,12 @@ package table_test
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"database/sql"
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -50,7 +52,9 @@ func withWatches(t *testing.T, test func(*testing.T, *watches)) { watchBuild{}.r
 func (b watchBuild) run(t *testing.T, test func(*testing.T, *watches)) {
 	withShop(t, func(t *testing.T, s shop) {
 		createWorkshop(s)
-		test(t, b.serve(t, s))
+		w := b.serve(t, s)
+		w.waitForFirstCheck()
+		test(t, w)
 	})
 }
 
@@ -191,10 +195,25 @@ func (w *watches) actor(id string) runtime.Actor {
 	return found[id].Actor
 }
 
-// check runs the job that compares actors and rows.
+// check runs the job that compares actors and rows. On a slow machine, it leaves a part of the work to the runtime.
 func (w *watches) check() {
 	w.t.Helper()
-	must(w.t, w.perform("check_row_actors", map[string]string{"type": "watch"}, 1))
+	must(w.t, w.attemptCheck(rand.Text(), 1)) // the job's id is the idempotency key of that part
+}
+
+func (w *watches) attemptCheck(jobID string, attempt int) error {
+	jobs := w.engine.Jobs()
+	i := slices.IndexFunc(jobs, func(job actors.JobExecutor) bool { return job.Definition().Job.Name == "check_row_actors" })
+	return errorOf(jobs[i].Effect().Perform(w.t.Context(), actors.EffectAttempt{ID: jobID, Attempt: attempt, Arguments: []byte(`{"type": "watch"}`)}))
+}
+
+// waitForFirstCheck waits for the end of the job that the first process of a database enqueues at its start.
+func (w *watches) waitForFirstCheck() {
+	w.t.Helper()
+	waitUntil(w.t, "the first check has ended", func() bool {
+		return w.count(`lockstep_messages WHERE operation = 'replace' AND status = 'completed'
+			AND NOT EXISTS (SELECT 1 FROM lockstep_effects WHERE name = 'check_row_actors')`) > 0
+	})
 }
 
 func (w *watches) authors(id string) string {
