@@ -119,7 +119,6 @@ func TestMetricsOfARuntime(t *testing.T) {
 	})
 }
 
-// The guide's alert must fire long before a job is given up, which takes a day.
 func TestOnlyRejectionsThatNoCallerReceivesCountAsDropped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := metrics.New()
@@ -141,6 +140,7 @@ func TestOnlyRejectionsThatNoCallerReceivesCountAsDropped(t *testing.T) {
 	})
 }
 
+// The guide's alert must fire long before a job is given up, which takes a day.
 func TestJobThatKeepsFailingHasAGaugeUntilItSucceeds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var repaired atomic.Bool
