@@ -1,0 +1,42 @@
+package table_test
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/table"
+)
+
+// A call may pass a backlog, so the test allows as many turns again as there are workers.
+func TestCallsToTheActorsOfRowsStartALimitedNumberOfTurns(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		const workers, calls = 2, 30
+		s.insertNumbered(calls, `INSERT INTO categories (id, team_id, created, name) SELECT 'c' || n, 'acme', n, 'Name ' || n FROM numbers`)
+		one, inFlight, release := table.NewOne("watched_category", s.categories), new(atomic.Int64), make(chan struct{})
+		defer close(release)
+		typ := table.NewActor("watch", one, func() watch { return watch{} })
+		work := actors.BareCommand(typ, "work", func(*watch, *actors.Turn[watch]) error {
+			inFlight.Add(1)
+			<-release
+			return nil
+		})
+		rt := s.serve(t, func(p *program) { p.rules, p.workers = append(p.rules, one.Readers(p.ask)), workers }).rt
+		waitUntil(t, "the runtime runs", func() bool { return s.count(`lockstep_messages WHERE status = 'completed'`) > 0 })
+
+		ctx, cancel := context.WithTimeout(actors.AsServer(t.Context()), 2*time.Second)
+		defer cancel()
+		var callers sync.WaitGroup
+		for n := range calls {
+			callers.Go(func() { _ = work.Ask(ctx, rt, typ.Ref(fmt.Sprint("c", n+1))) }) // each call times out
+		}
+		callers.Wait()
+		if n := inFlight.Load(); n > 2*workers {
+			t.Errorf("%d turns are in flight with %d workers", n, workers)
+		}
+	})
+}
