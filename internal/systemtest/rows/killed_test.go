@@ -135,12 +135,10 @@ func TestEachRowHasOneRunAndEachStepOneEffectWhileProcessesAreKilled(t *testing.
 			f.replace(0, 0)
 			f.replace(1, 0)
 			f.waitUntil("all runs have ended", func() bool {
-				if f.count(`lockstep_instances WHERE actor_type = 'dunning' AND head_sequence < next_sequence`) > 0 {
+				if f.count(busyActors) > 0 {
 					return false
 				}
-				hasEnded := f.count(`lockstep_instances WHERE actor_type = 'dunning' AND (history_id <> '' OR actor_id NOT IN (`+keptIDs+`))`) == 0
-				hasEnded = hasEnded && f.count(`lockstep_reminders WHERE actor_type = 'dunning'`) == 0
-				hasEnded = hasEnded && f.count(`row_runs WHERE row_id NOT IN (SELECT id FROM invoices)`) == 0 // the job removes them after the actors
+				hasEnded := f.count(unfinishedWork) == 0
 				f.passDay()
 				time.Sleep(200 * time.Millisecond)
 				return hasEnded
@@ -152,6 +150,16 @@ func TestEachRowHasOneRunAndEachStepOneEffectWhileProcessesAreKilled(t *testing.
 
 // keptIDs selects the invoices that may have an actor.
 const keptIDs = `SELECT id FROM invoices UNION ALL SELECT row_id FROM deleted_rows`
+
+const busyActors = `lockstep_instances WHERE actor_type = 'dunning' AND head_sequence < next_sequence`
+
+// unfinishedWork is read with one statement, because a waiting start moves from a reminder to a message, and then to a run. Its last two
+// parts wait for the job, which looks at the periods and the rows after the actors.
+const unfinishedWork = `(SELECT 1 FROM ` + busyActors + `
+	UNION ALL SELECT 1 FROM lockstep_instances WHERE actor_type = 'dunning' AND (history_id <> '' OR actor_id NOT IN (` + keptIDs + `))
+	UNION ALL SELECT 1 FROM lockstep_reminders WHERE actor_type = 'dunning'
+	UNION ALL SELECT 1 FROM row_runs WHERE row_id NOT IN (SELECT id FROM invoices)
+	UNION ALL SELECT 1 FROM invoices WHERE id = 'old' AND status = 'unpaid' AND id NOT IN (SELECT row_id FROM row_runs)) work`
 
 // disturb imports a file in each round, and kills a process at each state of that import. In the last round, it deletes the team beta.
 func (f *fleet) disturb(random *rand.Rand, rounds int) {
