@@ -75,19 +75,26 @@ func TestHookOfAnInsertIntoAnExistingTableReachesTheNewActor(t *testing.T) {
 	})
 }
 
-func TestDeletionOfManyRowsWithRunsCanBeUndone(t *testing.T) {
+// Row by row, the undo of a large deletion would exceed its time. Only PostgreSQL has a trigger that counts statements.
+func TestUndoBeginsThePeriodsOfItsRowsTogether(t *testing.T) {
 	withWatches(t, func(t *testing.T, w *watches) {
-		w.insertNumbered(300, `INSERT INTO orders (id, team_id, created, subject, status) SELECT 'old' || n, 'acme', n, 'Old', 'open' FROM numbers`)
-		var ids []string
-		for n := range 300 {
-			ids = append(ids, fmt.Sprint("old", n+1))
-		}
-		must(t, write(w.workshop, "ada", w.orders, func(ctx context.Context, tx *sql.Tx, rows table.Rows[workOrder]) error {
-			return errorOf(rows.Delete(ctx, tx, ids)) // a slow machine would make DeleteWithUndo refuse so many
-		}))
+		w.insertNumbered(3, `INSERT INTO orders (id, team_id, created, subject, status) SELECT 'old' || n, 'acme', n, 'Old', 'open' FROM numbers`)
+		w.check()
+		w.waitForCount("lockstep_runs WHERE status = 'running'", 3)
+		ids := []string{"old1", "old2", "old3"}
+		must(t, errorOf(deleteAs(w.workshop, "ada", w.orders, ids...)))
 		want(t, "periods after the deletion", w.count("row_runs"), 0)
+
+		if w.isPostgres {
+			w.exec(`CREATE TABLE inserts (id bigint);
+				CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO inserts VALUES (1); RETURN NULL; END';
+				CREATE TRIGGER note AFTER INSERT ON row_runs FOR EACH STATEMENT EXECUTE FUNCTION note()`)
+		}
 		must(t, errorOf(restoreAs(w.workshop, "ada", w.orders, ids...)))
-		want(t, "periods after the undo", w.count("row_runs"), 300)
+		want(t, "periods after the undo", w.count("row_runs"), 3)
+		if w.isPostgres {
+			want(t, "statements", w.count("inserts"), 1)
+		}
 	})
 }
 
