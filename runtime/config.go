@@ -75,7 +75,7 @@ type Config struct {
 	SingleOwner bool
 
 	AskTimeout time.Duration // 5 s: how long Ask waits if ctx has no deadline
-	Workers    int           // 256: turns in flight at once
+	Workers    int           // 256: turns in flight at once. Calls that wait for the actor of a row can add as many.
 	// EffectWorkers is how many effects or jobs of one name run at once (16): a service that does not answer delays no others.
 	// EffectTimeout is how long one attempt may take (1 min), unless the effect or job has its own Timeout.
 	EffectWorkers int

@@ -16,6 +16,12 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
+// pass describes the turns of an actor under one lease.
+type pass struct {
+	hasWorker bool  // it occupies one of Config.Workers
+	until     int64 // if a call runs the actor: the sequence of the call's message; otherwise 0
+}
+
 // activation is an actor in memory. While a turn runs it has a lease. An idle one has none, and any process may run the actor: its
 // state is used again only if it is still the committed one.
 type activation struct {
@@ -28,8 +34,7 @@ type activation struct {
 	turnBegan time.Time
 	turns     int       // under this lease
 	passBegan time.Time // when the first turn under this lease began
-	hasWorker bool      // it occupies one of Config.Workers
-	until     int64     // if a call runs the actor, because no workers run: the sequence of the call's message; otherwise 0
+	pass
 
 	// The lock of Activations guards these fields.
 	stamp     actors.Stamp   // of the committed state that is in memory

@@ -110,24 +110,21 @@ func (c *Claimer) StartClaimed(e *store.Enqueue, err error) {
 	}
 	switch {
 	case e.Claimed != nil:
-		c.start(e.Claimed, 0)
+		c.start(e.Claimed, pass{hasWorker: true})
 	case e.Outcome == store.Done && e.Head:
 		delay := e.Message.AvailableAt.Sub(e.Message.EnqueuedAt) // both are by the database's clock, which can differ from the host's
 		c.Runner.Notify.WorkForAll(tasks.Messages, e.Message.Type, delay)
 	}
 }
 
-// start starts the turn of a message that a flush has claimed. until is 0 if the turn has a worker. Otherwise a call runs the actor, up to
-// the message with that sequence.
-func (c *Claimer) start(claimed *store.ClaimedActor, until int64) {
+// start starts the turn of a message that a flush has claimed.
+func (c *Claimer) start(claimed *store.ClaimedActor, p pass) {
 	r := c.Runner
 	address := actors.Address{Type: claimed.Type, ID: claimed.ActorID}
 	act := r.Activations.reuse(address, claimed)
 	if act == nil && claimed.Cached { // the state was dropped since the flush was prepared: the next claim reads it
 		r.release(claimed.Fence, "")
-		if until == 0 {
-			r.workers.free(1)
-		}
+		r.freeWorker(&p)
 		return
 	}
 	if act != nil {
@@ -140,7 +137,7 @@ func (c *Claimer) start(claimed *store.ClaimedActor, until int64) {
 		}
 		r.Activations.add(act)
 	}
-	act.until, act.hasWorker = until, until == 0
+	act.pass = p
 	act.turns, act.passBegan = 0, time.Now()
 	r.Activations.running.Add()
 	r.start(act, &claimed.Turn)
@@ -170,7 +167,7 @@ func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 	leftOut := c.rounds.BeginBatch()
 	types := slices.DeleteFunc(slices.Clone(c.Program.RunnableNames), func(typ string) bool { return slices.Contains(leftOut, typ) })
 	s := &store.Scan{Claim: c.newClaim(), Types: types, Skip: r.failedSetups.instances(), Limit: int(limit), PastBacklog: len(leftOut) > 0}
-	if err := <-c.scan(s, 0); err != nil {
+	if err := <-c.scan(s, pass{hasWorker: true}); err != nil {
 		c.rounds.EndBatch(nil, s.Limit)
 		r.workers.free(limit)
 		r.workers.scarce.Store(false)
@@ -197,9 +194,9 @@ func typesOf(claimed []*store.ClaimedActor) []string {
 }
 
 // scan claims messages with the next flush and starts their turns. The channel receives the error of the flush.
-func (c *Claimer) scan(s *store.Scan, until int64) <-chan error {
+func (c *Claimer) scan(s *store.Scan, p pass) <-chan error {
 	result := make(chan error, 1)
-	c.Runner.Writer.Submit(&groupcommit.Item{Scan: s, Receiver: &pendingScan{c, s, until, result}})
+	c.Runner.Writer.Submit(&groupcommit.Item{Scan: s, Receiver: &pendingScan{c, s, p, result}})
 	return result
 }
 
@@ -207,7 +204,7 @@ func (c *Claimer) scan(s *store.Scan, until int64) <-chan error {
 type pendingScan struct {
 	claimer *Claimer
 	scan    *store.Scan
-	until   int64 // see Claimer.start
+	pass    pass // of each actor that it claims
 	result  chan<- error
 }
 
@@ -216,19 +213,27 @@ func (p *pendingScan) Flushed(err error) {
 	if err == nil {
 		c.Runner.Notify.DeadLetters(s.Dead)
 		for _, claimed := range s.Claimed {
-			c.start(claimed, p.until)
+			c.start(claimed, p.pass)
 		}
+	}
+	if s.Only != "" && (err != nil || len(s.Claimed) == 0) {
+		c.Runner.freeWorker(&p.pass)
 	}
 	p.result <- err
 }
 
-// RunUntil runs an instance up to the message of a call, without a worker. It does not wait for that.
+// RunUntil runs an instance up to the message of a call. It does not wait for that. If the process has workers, the call passes the actors
+// that wait for one. All workers can be busy with those, so such calls get as many again.
 func (c *Claimer) RunUntil(instance string, m actors.MessageRef) {
-	if c.Runner.Activations.Running(actors.Address{Type: m.Type, ID: m.ActorID}) {
+	r := c.Runner
+	if r.Activations.Running(actors.Address{Type: m.Type, ID: m.ActorID}) {
 		return // another call of this process runs the actor
 	}
-	until := max(m.Sequence, 1) // a reference that an application has made may lack it
-	c.scan(&store.Scan{Claim: c.newClaim(), Types: []string{m.Type}, Only: instance, Limit: 1}, until)
+	p := pass{hasWorker: r.Tasks.Running(), until: max(m.Sequence, 1)} // a reference that an application has made may lack its sequence
+	if p.hasWorker && !r.workers.take(2*c.Workers) {
+		return
+	}
+	c.scan(&store.Scan{Claim: c.newClaim(), Types: []string{m.Type}, Only: instance, Limit: 1}, p)
 }
 
 // ReleaseLost gives back, until ctx ends, messages that the database lists as claimed by this process although it runs no turn of theirs:

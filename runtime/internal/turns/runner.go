@@ -239,7 +239,7 @@ func (r *Runner) next(act *activation, next *store.Turn, due, now time.Time, ask
 		r.Notify.Work(tasks.Messages, act.Address.Type, due.Sub(now))
 	}
 	r.emitPassEnded(act, r.stopReason(act, asked))
-	r.freeWorker(act)
+	r.freeWorker(&act.pass)
 	r.Activations.setIdle(act)
 	if r.Activations.Idle < 0 || !r.Tasks.Running() {
 		r.Activations.DropIdle(time.Time{})
@@ -423,15 +423,15 @@ func (p pendingRelease) Flushed(error) { p.tasks.Wake(tasks.Messages, 0) }
 
 // ended ends the last turn of an activation that was dropped.
 func (r *Runner) ended(act *activation) {
-	r.freeWorker(act)
+	r.freeWorker(&act.pass)
 	r.Activations.turnEnded(act)
 }
 
-func (r *Runner) freeWorker(act *activation) {
-	if !act.hasWorker {
+func (r *Runner) freeWorker(p *pass) {
+	if !p.hasWorker {
 		return
 	}
-	act.hasWorker = false
+	p.hasWorker = false
 	r.workers.free(1)
 	if r.workers.scarce.Load() {
 		r.Tasks.Wake(tasks.Messages, 0)

@@ -84,7 +84,7 @@ func (e *Engine) Job() actors.JobExecutor {
 		}
 		for end := time.Now().Add(jobTime); at.Walk < len(walks); {
 			if time.Now().After(end) {
-				return e.job.Enqueue(ctx, e.host.Runtime(), at, actors.IdempotencyKey(job.ID))
+				return e.continueAt(ctx, at, job.ID)
 			}
 			last, err := walks[at.Walk](ctx, a, at)
 			if err != nil {
@@ -99,6 +99,15 @@ func (e *Engine) Job() actors.JobExecutor {
 		}
 		return nil
 	})
+}
+
+// continueAt enqueues the rest of a job, unless an earlier attempt has done so at any position.
+func (e *Engine) continueAt(ctx context.Context, at position, jobID string) error {
+	err := e.job.Enqueue(ctx, e.host.Runtime(), at, actors.IdempotencyKey(jobID))
+	if _, isEnqueued := errors.AsType[*actors.IdempotencyConflict](err); isEnqueued {
+		return nil
+	}
+	return err
 }
 
 // checkActors ends those actors of a page whose row is missing. It returns the last id, or "" if no page follows.
