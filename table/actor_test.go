@@ -459,14 +459,11 @@ func TestActorsEndWithTheirTeamAfterTheirCompensations(t *testing.T) {
 		w.exec(`DELETE FROM order_parts`)
 		must(t, transactWithJobs(t.Context(), w.rt, func(ctx context.Context, tx *sql.Tx) error { return w.engine.Purge(ctx, tx, "teams", "acme") }))
 		waitUntil(t, "the idle actor is destroyed", func() bool { return w.actor("boiler").ID == "" })
-		w.check()
+		waitUntil(t, "the job has cancelled the run twice", func() bool { return w.count(`lockstep_messages WHERE operation = '$row'`) >= 3 })
 		want(t, "the actor that compensates", w.actor("roof").ID, "roof")
 
 		w.tell("roof", "undone")
-		waitUntil(t, "it is destroyed too", func() bool {
-			w.check()
-			return w.actor("roof").ID == ""
-		})
+		waitUntil(t, "it is destroyed too", func() bool { return w.actor("roof").ID == "" })
 	})
 }
 

@@ -25,8 +25,8 @@ const (
 	perCommit = 50
 	// jobTime is how long one job reads pages. It is shorter than the time that a shutdown leaves to jobs.
 	jobTime = 5 * time.Second
-	// endTime is what cancelled runs get for their compensations. The actor of a slower one is destroyed by the next hourly check.
-	endTime = 3 * time.Second
+	// firstPause is what cancelled runs get for their compensations. Each further pause is twice as long, until the hourly check is sooner.
+	firstPause = 3 * time.Second
 )
 
 // Host is the program.
@@ -42,8 +42,8 @@ type position struct {
 	Type  string `json:"type"`
 	Walk  int    `json:"walk,omitempty"`  // from 0
 	After string `json:"after,omitempty"` // an id
-	// IsLastLook makes the job check one page of actors, whose runs an earlier one has cancelled.
-	IsLastLook bool `json:"last_look,omitempty"`
+	// Pause is how long the job has waited for the runs that an earlier one has cancelled. If it is set, the job checks only that page of actors.
+	Pause time.Duration `json:"pause,omitempty"`
 }
 
 // Engine runs the checks of a program. It is safe for concurrent use.
@@ -90,7 +90,7 @@ func (e *Engine) Job() actors.JobExecutor {
 			if err != nil {
 				return fmt.Errorf("compare the actors of %s with their rows: %w", a.Name, err)
 			}
-			if at.IsLastLook {
+			if at.Pause > 0 {
 				break
 			}
 			if at.After = last; last == "" {
@@ -148,9 +148,8 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 	if err := errors.Join(err, e.inCommits(ctx, a, waiting, e.cancel)); err != nil {
 		return "", err
 	}
-	if staysForNow && !at.IsLastLook {
-		at.IsLastLook = true
-		err = e.job.Enqueue(ctx, e.host.Runtime(), at, actors.Available(actors.In(endTime)))
+	if at.Pause = max(2*at.Pause, firstPause); staysForNow && at.Pause < time.Hour/2 {
+		err = e.job.Enqueue(ctx, e.host.Runtime(), at, actors.Available(actors.In(at.Pause)))
 	}
 	return lastOf(ids), err
 }
