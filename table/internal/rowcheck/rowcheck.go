@@ -133,7 +133,8 @@ func (e *Engine) checkActors(ctx context.Context, a *rows.ActorType, at position
 			idle = append(idle, id)
 		default:
 			staysForNow = staysForNow || found[id] == rows.Gone
-			if actor.Running || actor.Scheduled {
+			isBehind := at.Pause > 0 && actor.Pending > 0 // it may be paused, and would only gather notices
+			if (actor.Running || actor.Scheduled) && !isBehind {
 				waiting = append(waiting, id)
 			}
 		}
