@@ -59,3 +59,44 @@ func TestRetriedCheckCanStopAtAnotherPage(t *testing.T) {
 		}
 	})
 }
+
+// Each call that ends is replaced by a new one, as on a busy site. The waiting message is older than all of those.
+func TestCallsToTheActorsOfRowsLeaveWorkersToOtherActors(t *testing.T) {
+	withShop(t, func(t *testing.T, s shop) {
+		const workers, calls = 2, 30
+		s.insertNumbered(calls, `INSERT INTO categories (id, team_id, created, name) SELECT 'c' || n, 'acme', n, 'Name ' || n FROM numbers`)
+		one, started, release := table.NewOne("watched_category", s.categories), new(atomic.Int64), make(chan struct{})
+		typ := table.NewActor("watch", one, func() watch { return watch{} })
+		work := actors.BareCommand(typ, "work", func(*watch, *actors.Turn[watch]) error {
+			started.Add(1)
+			<-release
+			return nil
+		})
+		plain, isGreeted := actors.Define("plain", func() watch { return watch{} }), new(atomic.Bool)
+		greet := actors.BareCommand(plain, "greet", func(*watch, *actors.Turn[watch]) error {
+			isGreeted.Store(true)
+			return nil
+		})
+		rt := s.serve(t, func(p *program) {
+			p.types, p.rules, p.workers = append(p.types, plain), append(p.rules, one.Readers(p.ask)), workers
+		}).rt
+		waitUntil(t, "the runtime runs", func() bool { return s.count(`lockstep_messages WHERE status = 'completed'`) > 0 })
+
+		ctx, cancel := context.WithTimeout(actors.AsServer(t.Context()), 2*time.Minute)
+		defer cancel()
+		var callers sync.WaitGroup
+		defer callers.Wait()
+		defer close(release)
+		for n := int64(1); n <= calls && !isGreeted.Load(); n++ {
+			if n > 2*workers {
+				release <- struct{}{}
+			}
+			callers.Go(func() { _ = work.Ask(ctx, rt, typ.Ref(fmt.Sprint("c", n))) }) // the handler counts the call
+			waitUntil(t, "the call has its turn", func() bool { return started.Load() == n })
+			if n == 2*workers {
+				must(t, errorOf(greet.Tell(ctx, rt, plain.Ref("a"))))
+			}
+		}
+		want(t, "the other actor has had its turn", isGreeted.Load(), true)
+	})
+}
