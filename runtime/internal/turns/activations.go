@@ -18,8 +18,8 @@ import (
 
 // pass describes the turns of an actor under one lease.
 type pass struct {
-	hasWorker bool  // it occupies one of Config.Workers
-	until     int64 // if a call runs the actor: the sequence of the call's message; otherwise 0
+	worker *workers // those of which it occupies one, or nil
+	until  int64    // if a call runs the actor: the sequence of the call's message; otherwise 0
 }
 
 // activation is an actor in memory. While a turn runs it has a lease. An idle one has none, and any process may run the actor: its

@@ -33,7 +33,8 @@ type Claimer struct {
 	Lease   time.Duration
 	Workers int // turns at once
 
-	rounds tasks.Rounds // used by claimDue only
+	rounds  tasks.Rounds // used by claimDue only
+	ofCalls workers      // see RunUntil
 }
 
 // workers counts the turns that occupy one of Config.Workers.
@@ -110,7 +111,7 @@ func (c *Claimer) StartClaimed(e *store.Enqueue, err error) {
 	}
 	switch {
 	case e.Claimed != nil:
-		c.start(e.Claimed, pass{hasWorker: true})
+		c.start(e.Claimed, pass{worker: &c.Runner.workers})
 	case e.Outcome == store.Done && e.Head:
 		delay := e.Message.AvailableAt.Sub(e.Message.EnqueuedAt) // both are by the database's clock, which can differ from the host's
 		c.Runner.Notify.WorkForAll(tasks.Messages, e.Message.Type, delay)
@@ -167,7 +168,7 @@ func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 	leftOut := c.rounds.BeginBatch()
 	types := slices.DeleteFunc(slices.Clone(c.Program.RunnableNames), func(typ string) bool { return slices.Contains(leftOut, typ) })
 	s := &store.Scan{Claim: c.newClaim(), Types: types, Skip: r.failedSetups.instances(), Limit: int(limit), PastBacklog: len(leftOut) > 0}
-	if err := <-c.scan(s, pass{hasWorker: true}); err != nil {
+	if err := <-c.scan(s, pass{worker: &r.workers}); err != nil {
 		c.rounds.EndBatch(nil, s.Limit)
 		r.workers.free(limit)
 		r.workers.scarce.Store(false)
@@ -223,15 +224,17 @@ func (p *pendingScan) Flushed(err error) {
 }
 
 // RunUntil runs an instance up to the message of a call. It does not wait for that. If the process has workers, the call passes the actors
-// that wait for one. All workers can be busy with those, so such calls get as many again.
+// that wait for one. All workers can be busy with those, so such calls have as many workers of their own.
 func (c *Claimer) RunUntil(instance string, m actors.MessageRef) {
 	r := c.Runner
 	if r.Activations.Running(actors.Address{Type: m.Type, ID: m.ActorID}) {
 		return // another call of this process runs the actor
 	}
-	p := pass{hasWorker: r.Tasks.Running(), until: max(m.Sequence, 1)} // a reference that an application has made may lack its sequence
-	if p.hasWorker && !r.workers.take(2*c.Workers) {
-		return
+	p := pass{until: max(m.Sequence, 1)} // a reference that an application has made may lack it
+	if r.Tasks.Running() {
+		if p.worker = &c.ofCalls; !p.worker.take(c.Workers) {
+			return
+		}
 	}
 	c.scan(&store.Scan{Claim: c.newClaim(), Types: []string{m.Type}, Only: instance, Limit: 1}, p)
 }

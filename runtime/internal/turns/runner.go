@@ -428,12 +428,13 @@ func (r *Runner) ended(act *activation) {
 }
 
 func (r *Runner) freeWorker(p *pass) {
-	if !p.hasWorker {
+	from := p.worker
+	if from == nil {
 		return
 	}
-	p.hasWorker = false
-	r.workers.free(1)
-	if r.workers.scarce.Load() {
+	p.worker = nil
+	from.free(1)
+	if from.scarce.Load() {
 		r.Tasks.Wake(tasks.Messages, 0)
 	}
 }
