@@ -14,7 +14,7 @@ import (
 // plan knows the rows that ON DELETE CASCADE would delete with a root. It has the names of tables as SQL needs them.
 type plan struct {
 	root  Root
-	keys  []*foreignkey.Key
+	keys  []*foreignkey.Key          // those that lead to the root's table, or to one of paths
 	paths map[string]*foreignkey.Key // by table, the first key of the shortest cascade that leads from it to the root's table
 }
 
@@ -39,7 +39,8 @@ func newPlan(ctx context.Context, db statement.Querier, root Root) (*plan, error
 				next[k.Child] = k
 			}
 		}
-		if len(next) == 0 {
+		if len(next) == 0 { // the other keys can be thousands, of other schemas
+			p.keys = slices.DeleteFunc(keys, func(k *foreignkey.Key) bool { return p.paths[k.Parent] == nil && !p.isRoot(k.Parent) })
 			return p, nil
 		}
 		maps.Copy(p.paths, next)
